@@ -20,7 +20,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{LINK_TAG_BYTES, LINK_TAGS};
 use zeroize::Zeroizing;
 
-use crate::{IdentitySecret, public};
+use crate::{IdentitySecret, crypto};
 
 /// One tag.
 pub type LinkTag = [u8; LINK_TAG_BYTES];
@@ -49,7 +49,7 @@ impl Acquaintance {
         if self.pair.get().is_some() {
             return;
         }
-        let Ok(other) = public::check_key(self.other.as_bytes()) else { return };
+        let Ok(other) = crypto::check_key(self.other.as_bytes()) else { return };
         let mut identities = [self.me.public(), self.other];
         identities.sort_unstable();
         let [low, high] = &identities;

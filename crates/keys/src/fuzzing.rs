@@ -5,24 +5,18 @@
 use core::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use ed25519_dalek::VerifyingKey;
+use ed25519_dalek::{SigningKey, VerifyingKey};
 use tortalk_model::hash;
 
-use crate::public::check_key;
-use crate::{KeyError, Signature, SignatureError};
+use crate::{KeyError, Signature, SignatureError, ed25519};
 
 /// Keys whose checks are remembered.
 const KEYS_MAX: usize = 4096;
-
-/// Always, where this module is: lets what it replaces stand behind an `if`.
-pub(crate) const IS_ON: bool = true;
 
 type Keys = BTreeMap<[u8; 32], Result<VerifyingKey, KeyError>>;
 
 thread_local! {
     static ANY: Cell<bool> = const { Cell::new(false) };
-    /// While a key is checked that is not known yet.
-    static CHECKING: Cell<bool> = const { Cell::new(false) };
     static KEYS: RefCell<Keys> = const { RefCell::new(Keys::new()) };
 }
 
@@ -42,21 +36,20 @@ pub fn is_any() -> bool {
 
 /// What checking a key gives. It is checked in earnest, and once: the same few
 /// keys come again and again.
-pub(crate) fn known_key(bytes: &[u8; 32]) -> Option<Result<VerifyingKey, KeyError>> {
-    if CHECKING.replace(true) {
-        return None;
-    }
-    let known = KEYS.with_borrow_mut(|keys| {
+pub(crate) fn check_key(bytes: &[u8; 32]) -> Result<VerifyingKey, KeyError> {
+    KEYS.with_borrow_mut(|keys| {
         if keys.len() > KEYS_MAX {
             keys.clear();
         }
-        *keys.entry(*bytes).or_insert_with(|| check_key(bytes))
-    });
-    CHECKING.set(false);
-    Some(known)
+        *keys.entry(*bytes).or_insert_with(|| ed25519::check_key(bytes))
+    })
 }
 
-pub(crate) fn sign(key: &[u8; 32], label: &[u8], bytes: &[u8]) -> Signature {
+pub(crate) fn sign(key: &SigningKey, label: &[u8], bytes: &[u8]) -> Signature {
+    hashed(key.verifying_key().as_bytes(), label, bytes)
+}
+
+fn hashed(key: &[u8; 32], label: &[u8], bytes: &[u8]) -> Signature {
     let half = hash::labelled(b"fuzzing", &[key, label, bytes]);
     let mut signature = [0; 64];
     signature[..32].copy_from_slice(&half);
@@ -71,6 +64,6 @@ pub(crate) fn verify(
     signature: &Signature,
 ) -> Result<(), SignatureError> {
     check_key(key)?;
-    let good = is_any() || sign(key, label, bytes) == *signature;
+    let good = is_any() || hashed(key, label, bytes) == *signature;
     if good { Ok(()) } else { Err(SignatureError::Invalid) }
 }

@@ -35,14 +35,20 @@ pub mod recovery;
 pub mod relay;
 pub mod relay_proof;
 
+#[cfg_attr(fuzzing, allow(dead_code))]
+mod ed25519;
 mod public;
 mod safety_number;
 mod secret;
 mod stamp;
 
-pub use public::{
-    KeyError, SignatureError, identity_from_bytes, mailbox_from_bytes, relay_from_bytes,
-};
+#[cfg(not(fuzzing))]
+use ed25519 as crypto;
+#[cfg(fuzzing)]
+use fuzzing as crypto;
+
+pub use ed25519::{KeyError, Signature, SignatureError};
+pub use public::{identity_from_bytes, mailbox_from_bytes, relay_from_bytes};
 pub use safety_number::safety_number;
-pub use secret::{IdentitySecret, MailboxSecret, RecoverySecret, RelaySecret, Signature};
+pub use secret::{IdentitySecret, MailboxSecret, RecoverySecret, RelaySecret};
 pub use stamp::{STAMP_BYTES, stamp, stamp_matches};

@@ -12,7 +12,7 @@ use tortalk_model::bytes::Writer;
 use tortalk_model::hash::label::SIGN_LINK_AUTH;
 use tortalk_model::{DeviceId, IdentityKey, InstanceId};
 
-use crate::{IdentitySecret, Signature, SignatureError, public};
+use crate::{IdentitySecret, Signature, SignatureError, crypto};
 
 /// Which end of a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -95,7 +95,7 @@ pub fn verify(
     signature: &Signature,
 ) -> Result<(), SignatureError> {
     let signed = signed(role, claim, transcript);
-    public::verify(claim.identity.as_bytes(), SIGN_LINK_AUTH, &signed, signature)
+    crypto::verify(claim.identity.as_bytes(), SIGN_LINK_AUTH, &signed, signature)
 }
 
 fn signed(role: Role, claim: &AuthClaim, transcript: &LinkTranscript<'_>) -> Vec<u8> {

@@ -8,7 +8,7 @@ use tortalk_model::hash::label::SIGN_MAILBOX_OWNER;
 use tortalk_model::{IdentityKey, MailboxKey};
 
 use crate::card::MailboxKind;
-use crate::{MailboxSecret, Signature, SignatureError, public};
+use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
 /// States that `mailbox` belongs to `owner` and is of this kind.
 pub fn sign(mailbox: &MailboxSecret, owner: &IdentityKey, kind: MailboxKind) -> Signature {
@@ -25,7 +25,7 @@ pub fn verify(
     kind: MailboxKind,
     signature: &Signature,
 ) -> Result<(), SignatureError> {
-    public::verify(mailbox.as_bytes(), SIGN_MAILBOX_OWNER, &signed(owner, kind), signature)
+    crypto::verify(mailbox.as_bytes(), SIGN_MAILBOX_OWNER, &signed(owner, kind), signature)
 }
 
 fn signed(owner: &IdentityKey, kind: MailboxKind) -> [u8; 33] {

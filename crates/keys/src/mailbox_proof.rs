@@ -8,7 +8,7 @@ use tortalk_model::MailboxKey;
 use tortalk_model::hash::label::SIGN_MAILBOX_PROOF;
 
 use crate::link_auth::Role;
-use crate::{MailboxSecret, Signature, SignatureError, public};
+use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
 /// Proves the mailbox key as the end of a link that has `role`.
 pub fn sign(mailbox: &MailboxSecret, role: Role, handshake_hash: &[u8; 64]) -> Signature {
@@ -27,7 +27,7 @@ pub fn verify(
     signature: &Signature,
 ) -> Result<(), SignatureError> {
     let signed = signed(role, handshake_hash);
-    public::verify(mailbox.as_bytes(), SIGN_MAILBOX_PROOF, &signed, signature)
+    crypto::verify(mailbox.as_bytes(), SIGN_MAILBOX_PROOF, &signed, signature)
 }
 
 fn signed(role: Role, handshake_hash: &[u8; 64]) -> [u8; 65] {

@@ -6,7 +6,7 @@
 use tortalk_model::IdentityKey;
 use tortalk_model::hash::label::SIGN_MESSAGE;
 
-use crate::{IdentitySecret, Signature, SignatureError, public};
+use crate::{IdentitySecret, Signature, SignatureError, crypto};
 
 /// Signs a message's signed bytes as their sender.
 pub fn sign(sender: &IdentitySecret, signed: &[u8]) -> Signature {
@@ -22,5 +22,5 @@ pub fn verify(
     signed: &[u8],
     signature: &Signature,
 ) -> Result<(), SignatureError> {
-    public::verify(sender.as_bytes(), SIGN_MESSAGE, signed, signature)
+    crypto::verify(sender.as_bytes(), SIGN_MESSAGE, signed, signature)
 }

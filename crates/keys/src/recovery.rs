@@ -10,7 +10,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::STATEMENT_BYTES;
 use tortalk_model::{IdentityKey, RecoveryHash, RecoveryKey};
 
-use crate::{KeyError, RecoverySecret, Signature, identity_from_bytes, public};
+use crate::{KeyError, RecoverySecret, Signature, crypto, identity_from_bytes};
 
 mod code;
 
@@ -135,7 +135,7 @@ impl Statement {
         }
         let signed = signed(&self.identity, self.heir, &self.key);
         let key = self.key.as_bytes();
-        public::verify(key, label::SIGN_RECOVERY, &signed, &self.signature).is_ok()
+        crypto::verify(key, label::SIGN_RECOVERY, &signed, &self.signature).is_ok()
     }
 }
 

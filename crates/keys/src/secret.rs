@@ -1,45 +1,12 @@
-//! The secret half of keys, and signatures.
+//! The secret half of keys.
 
 use core::fmt;
 
-use ed25519_dalek::{Signer, SigningKey, VerifyingKey};
+use ed25519_dalek::{SigningKey, VerifyingKey};
 use tortalk_model::{IdentityKey, MailboxKey, RecoveryKey, RelayKey};
 use zeroize::Zeroizing;
 
-/// An Ed25519 signature: `R` and `S` of RFC 8032, 64 bytes. Any bytes are one;
-/// whether it is valid is asked where it is verified.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Signature([u8; 64]);
-
-impl Signature {
-    /// Length in bytes.
-    pub const LEN: usize = 64;
-
-    /// Wraps the bytes.
-    pub const fn from_bytes(bytes: [u8; 64]) -> Self {
-        Self(bytes)
-    }
-
-    /// The bytes.
-    pub const fn as_bytes(&self) -> &[u8; 64] {
-        &self.0
-    }
-}
-
-impl TryFrom<&[u8]> for Signature {
-    type Error = core::array::TryFromSliceError;
-
-    fn try_from(bytes: &[u8]) -> Result<Self, Self::Error> {
-        Ok(Self(bytes.try_into()?))
-    }
-}
-
-impl fmt::Debug for Signature {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [a, b, c, d, ..] = self.0;
-        write!(f, "Signature({a:02x}{b:02x}{c:02x}{d:02x}…)")
-    }
-}
+use crate::{Signature, crypto};
 
 /// Defines a secret key whose public half is `$public`.
 macro_rules! secret_key {
@@ -69,12 +36,7 @@ macro_rules! secret_key {
 
             /// Signs a label and what follows it.
             pub(crate) fn sign(&self, label: &[u8], bytes: &[u8]) -> Signature {
-                #[cfg(fuzzing)]
-                if crate::fuzzing::IS_ON {
-                    return crate::fuzzing::sign(self.public().as_bytes(), label, bytes);
-                }
-                // req: IDN-02, CNV-07
-                Signature(self.0.sign(&[label, bytes].concat()).to_bytes())
+                crypto::sign(&self.0, label, bytes)
             }
         }
 

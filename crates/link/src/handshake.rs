@@ -7,7 +7,8 @@ use tortalk_model::hash::label;
 use tortalk_model::limits::HANDSHAKE_BYTES_MAX;
 use zeroize::Zeroizing;
 
-use crate::resolver::{Resolver, share_of};
+use crate::crypto::share_of;
+use crate::resolver::Resolver;
 use crate::session::Cipher;
 
 /// The protocol name of Noise.

@@ -23,11 +23,18 @@ pub mod fuzzing;
 mod handshake;
 mod inlet;
 mod link;
+#[cfg_attr(fuzzing, allow(dead_code))]
+mod primitives;
 mod resolver;
 mod session;
 mod tags;
 mod versions;
 mod x25519;
+
+#[cfg(fuzzing)]
+use fuzzing as crypto;
+#[cfg(not(fuzzing))]
+use primitives as crypto;
 
 pub use auth::{LinkSelf, PeerAuth};
 pub use error::{LinkError, PeerFault};

@@ -1,21 +1,19 @@
-//! The primitives under Noise: X25519, ChaCha20-Poly1305, BLAKE2b.
+//! What `snow` is given to work with: X25519, ChaCha20-Poly1305, BLAKE2b.
 //!
-//! `snow` brings its own set only with features that are off here. This one
-//! refuses X25519 results to which the peer did not contribute (LNK-18), and
-//! has no randomness but the 32 bytes that it was handed.
+//! It brings its own set only with features that are off here. This one has no
+//! randomness but the 32 bytes that it was handed.
 
 use core::cell::Cell;
 
 use blake2::{Blake2b512, Digest as _};
-use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
 use snow::Error;
 use snow::params::{CipherChoice, DHChoice, HashChoice};
 use snow::resolvers::CryptoResolver;
 use snow::types::{Cipher, Dh, Hash, Random};
-use x25519_dalek::{PublicKey, StaticSecret};
+use x25519_dalek::StaticSecret;
 use zeroize::Zeroizing;
 
-use crate::x25519::x25519_public;
+use crate::crypto;
 
 const TAG: usize = 16;
 
@@ -62,15 +60,6 @@ impl CryptoResolver for Resolver {
     }
 }
 
-/// The share that belongs to an ephemeral key.
-pub(crate) fn share_of(ephemeral: &[u8; 32]) -> [u8; 32] {
-    #[cfg(fuzzing)]
-    if crate::fuzzing::IS_ON {
-        return crate::fuzzing::share(*ephemeral);
-    }
-    x25519_public(ephemeral)
-}
-
 /// Gives its 32 bytes once.
 struct OneKey(Option<Zeroizing<[u8; 32]>>);
 
@@ -113,7 +102,7 @@ impl Dh for X25519 {
     fn set(&mut self, privkey: &[u8]) {
         let bytes: [u8; 32] = privkey.try_into().expect("snow keeps the length of private keys");
         self.secret = StaticSecret::from(bytes);
-        self.public = share_of(&bytes);
+        self.public = crypto::share_of(&bytes);
     }
 
     fn generate(&mut self, rng: &mut dyn Random) -> Result<(), Error> {
@@ -134,18 +123,7 @@ impl Dh for X25519 {
     fn dh(&self, pubkey: &[u8], out: &mut [u8]) -> Result<(), Error> {
         let public: [u8; 32] =
             pubkey.get(..32).and_then(|key| key.try_into().ok()).ok_or(Error::Dh)?;
-        #[cfg(fuzzing)]
-        if crate::fuzzing::IS_ON {
-            out[..32].copy_from_slice(&crate::fuzzing::shared(*self.secret.as_bytes(), public));
-            return Ok(());
-        }
-        let shared = self.secret.diffie_hellman(&PublicKey::from(public));
-        // req: LNK-18
-        if !shared.was_contributory() {
-            return Err(Error::Dh);
-        }
-        out[..32].copy_from_slice(shared.as_bytes());
-        Ok(())
+        crypto::agree(&self.secret, public, &mut out[..32])
     }
 }
 
@@ -178,22 +156,9 @@ impl Hash for Blake2b {
     }
 }
 
-/// ChaCha20-Poly1305 (RFC 8439); the nonce is four zero bytes and then the
-/// counter in little-endian order, as Noise has it.
+/// ChaCha20-Poly1305 (RFC 8439).
 #[derive(Default)]
 struct ChaChaPoly(Zeroizing<[u8; 32]>);
-
-impl ChaChaPoly {
-    fn key(&self) -> SecretKey {
-        SecretKey::from(*self.0)
-    }
-
-    fn nonce(counter: u64) -> Nonce {
-        let mut nonce = [0; 12];
-        nonce[4..].copy_from_slice(&counter.to_le_bytes());
-        Nonce::from(nonce)
-    }
-}
 
 impl Cipher for ChaChaPoly {
     fn name(&self) -> &'static str {
@@ -206,14 +171,7 @@ impl Cipher for ChaChaPoly {
 
     fn encrypt(&self, nonce: u64, authtext: &[u8], plaintext: &[u8], out: &mut [u8]) -> usize {
         let len = plaintext.len() + TAG;
-        #[cfg(fuzzing)]
-        if crate::fuzzing::IS_ON {
-            crate::fuzzing::encrypt(plaintext, &mut out[..len]);
-            return len;
-        }
-        let (key, nonce) = (self.key(), Self::nonce(nonce));
-        ChaCha20Poly1305::seal(&key, &nonce, plaintext, Some(authtext), &mut out[..len])
-            .expect("Noise messages are far below the limits of the cipher");
+        crypto::encrypt(&self.0, nonce, authtext, plaintext, &mut out[..len]);
         len
     }
 
@@ -225,16 +183,8 @@ impl Cipher for ChaChaPoly {
         out: &mut [u8],
     ) -> Result<usize, Error> {
         let len = ciphertext.len().checked_sub(TAG).ok_or(Error::Decrypt)?;
-        // The cipher is its own inverse; a new tag comes out behind the plaintext.
         let out = out.get_mut(..len).ok_or(Error::Decrypt)?;
-        #[cfg(fuzzing)]
-        if crate::fuzzing::IS_ON {
-            crate::fuzzing::decrypt(ciphertext, out);
-            return Ok(len);
-        }
-        let (key, nonce) = (self.key(), Self::nonce(nonce));
-        ChaCha20Poly1305::open(&key, &nonce, ciphertext, Some(authtext), out)
-            .map_err(|_| Error::Decrypt)?;
+        crypto::decrypt(&self.0, nonce, authtext, ciphertext, out)?;
         Ok(len)
     }
 }

@@ -7,21 +7,15 @@ use tortalk_model::limits::{SUITE_1_ENC_BYTES, SUITE_1_TAG_BYTES};
 use tortalk_model::{Envelope, EnvelopeHeader};
 use zeroize::Zeroizing;
 
-use crate::key::SealingSecret;
+use crate::hpke::{ESEED_BYTES, HpkeError};
+use crate::key::{SealingPublic, SealingSecret};
 use crate::sealing::info;
-
-/// Always, where this module is: lets what it replaces stand behind an `if`.
-pub(crate) const IS_ON: bool = true;
 
 /// The sealed part of an envelope with this header and plaintext, whatever that
 /// is: what a hostile sender can make.
 pub fn seal_plaintext(key: &SealingSecret, header: &EnvelopeHeader, plaintext: &[u8]) -> Vec<u8> {
-    seal(
-        &secret(key.public().as_bytes()),
-        &info(&header.to_bytes()),
-        plaintext,
-        &[0; SUITE_1_ENC_BYTES],
-    )
+    let shared = Shared { enc: Box::new([0; SUITE_1_ENC_BYTES]), secret: secret(key.public()) };
+    seal(shared, &info(&header.to_bytes()), plaintext).expect("nothing in it fails")
 }
 
 /// The plaintext of an envelope that [`crate::open`] has opened.
@@ -30,25 +24,42 @@ pub fn plaintext_of(envelope: &Envelope) -> &[u8] {
     &sealed[SUITE_1_ENC_BYTES..sealed.len() - SUITE_1_TAG_BYTES]
 }
 
-/// What stands for the secret that only the holder of this key learns.
-pub(crate) fn secret(key: &[u8]) -> [u8; 32] {
-    hash::labelled(b"fuzzing", &[key])
+pub(crate) struct Shared {
+    enc: Box<[u8; SUITE_1_ENC_BYTES]>,
+    secret: [u8; 32],
+}
+
+pub(crate) fn encapsulate(
+    to: &SealingPublic,
+    eseed: &[u8; ESEED_BYTES],
+) -> Result<Shared, HpkeError> {
+    let mut enc = Box::new([0; SUITE_1_ENC_BYTES]);
+    enc[..ESEED_BYTES].copy_from_slice(eseed);
+    Ok(Shared { enc, secret: secret(to) })
 }
 
 pub(crate) fn seal(
-    key: &[u8],
+    Shared { enc, secret }: Shared,
     info: &[u8],
     plaintext: &[u8],
-    enc: &[u8; SUITE_1_ENC_BYTES],
-) -> Vec<u8> {
-    [&enc[..], plaintext, &tag(key, info, enc, plaintext)].concat()
+) -> Result<Vec<u8>, HpkeError> {
+    Ok([&enc[..], plaintext, &tag(&secret, info, &enc[..], plaintext)].concat())
 }
 
-pub(crate) fn open(key: &[u8], info: &[u8], sealed: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
-    let (enc, rest) = sealed.split_at_checked(SUITE_1_ENC_BYTES)?;
-    let (plaintext, found) = rest.split_at_checked(rest.len().checked_sub(SUITE_1_TAG_BYTES)?)?;
-    let good = is_any() || tag(key, info, enc, plaintext) == *found;
-    good.then(|| Zeroizing::new(plaintext.to_vec()))
+pub(crate) fn open(
+    key: &SealingSecret,
+    info: &[u8],
+    sealed: &[u8],
+) -> Result<Zeroizing<Vec<u8>>, HpkeError> {
+    let (enc, rest) = sealed.split_at_checked(SUITE_1_ENC_BYTES).ok_or(HpkeError)?;
+    let (plaintext, found) = rest.split_last_chunk().ok_or(HpkeError)?;
+    let good = is_any() || tag(&secret(key.public()), info, enc, plaintext) == *found;
+    good.then(|| Zeroizing::new(plaintext.to_vec())).ok_or(HpkeError)
+}
+
+/// What stands for the secret that only the holder of this key learns.
+fn secret(key: &SealingPublic) -> [u8; 32] {
+    hash::labelled(b"fuzzing", &[key.as_bytes()])
 }
 
 fn tag(key: &[u8], info: &[u8], enc: &[u8], plaintext: &[u8]) -> [u8; SUITE_1_TAG_BYTES] {

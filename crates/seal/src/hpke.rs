@@ -38,12 +38,6 @@ pub(crate) fn encapsulate(
     eseed: &Zeroizing<[u8; ESEED_BYTES]>,
 ) -> Result<Shared, HpkeError> {
     let (mut enc, mut secret) = (Box::new([0; SUITE_1_ENC_BYTES]), Zeroizing::new([0; 32]));
-    #[cfg(fuzzing)]
-    if crate::fuzzing::IS_ON {
-        enc[..ESEED_BYTES].copy_from_slice(&eseed[..]);
-        *secret = crate::fuzzing::secret(to.as_bytes());
-        return Ok(Shared { enc, secret });
-    }
     // req: SEA-05
     let (shared, ciphertext) = to
         .encapsulation_key()
@@ -63,10 +57,6 @@ pub(crate) fn seal(
     info: &[u8],
     plaintext: &[u8],
 ) -> Result<Vec<u8>, HpkeError> {
-    #[cfg(fuzzing)]
-    if crate::fuzzing::IS_ON {
-        return Ok(crate::fuzzing::seal(&secret[..], info, plaintext, &enc));
-    }
     let (key, nonce) = schedule(&secret[..], info).map_err(|_| HpkeError)?;
     let mut sealed = vec![0; SUITE_1_ENC_BYTES + plaintext.len() + SUITE_1_TAG_BYTES];
     let (head, ciphertext) = sealed.split_at_mut(SUITE_1_ENC_BYTES);
@@ -85,15 +75,6 @@ pub(crate) fn open(
     info: &[u8],
     sealed: &[u8],
 ) -> Result<Zeroizing<Vec<u8>>, HpkeError> {
-    #[cfg(fuzzing)]
-    if crate::fuzzing::IS_ON {
-        return crate::fuzzing::open(
-            &crate::fuzzing::secret(key.public().as_bytes()),
-            info,
-            sealed,
-        )
-        .ok_or(HpkeError);
-    }
     let (enc, ciphertext) = sealed.split_at_checked(SUITE_1_ENC_BYTES).ok_or(HpkeError)?;
     let len = ciphertext.len().checked_sub(SUITE_1_TAG_BYTES).ok_or(HpkeError)?;
     let enc = xwing::Ciphertext::try_from(enc).map_err(|_| HpkeError)?;

@@ -16,11 +16,17 @@ mod body;
 pub mod card_drop;
 #[cfg(fuzzing)]
 pub mod fuzzing;
+#[cfg_attr(fuzzing, allow(dead_code))]
 mod hpke;
 mod key;
 mod opening;
 mod sealing;
 mod signed;
+
+#[cfg(fuzzing)]
+use fuzzing as crypto;
+#[cfg(not(fuzzing))]
+use hpke as crypto;
 
 pub use body::{Body, BodyError, BodyType, ReceiptEntry, ReceiptKind, ResendRequest};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};

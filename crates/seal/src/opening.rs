@@ -10,7 +10,7 @@ use tortalk_model::{
 };
 
 use crate::body::{Body, BodyError};
-use crate::hpke;
+use crate::crypto;
 use crate::key::SealingSecret;
 use crate::sealing::info;
 use crate::signed::{AUDIENCE_PERSON, MessageFields, SIGNED_LAYOUT, SignedMessage, SignedParts};
@@ -92,7 +92,7 @@ pub fn open(
         return Err(OpenError::OtherKey);
     }
     // req: SEA-18
-    let plaintext = hpke::open(key, &info(envelope.header_bytes()), envelope.sealed())
+    let plaintext = crypto::open(key, &info(envelope.header_bytes()), envelope.sealed())
         .map_err(|_| OpenError::Sealed)?;
 
     let (purge_key, signed, signature) = unwrap_plaintext(&plaintext, envelope)?;

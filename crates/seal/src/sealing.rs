@@ -10,7 +10,8 @@ use tortalk_model::limits::{SEALED_OVERHEAD_BYTES, SUITE_1, bucket_for};
 use tortalk_model::{Envelope, EnvelopeHeader, MailboxKey, PurgeKey, UnixMillis};
 use zeroize::Zeroizing;
 
-use crate::hpke::{self, ESEED_BYTES, Shared};
+use crate::crypto::{self, Shared};
+use crate::hpke::ESEED_BYTES;
 use crate::key::SealingPublic;
 use crate::signed::SignedMessage;
 
@@ -57,7 +58,7 @@ impl Encapsulation {
     pub fn new(to: &SealingPublic, entropy: &mut dyn Entropy) -> Result<Self, SealError> {
         // req: SEA-03
         let eseed = Zeroizing::new(array::<ESEED_BYTES>(entropy));
-        let shared = (hpke::encapsulate(to, &eseed)).map_err(|_| SealError::LowOrderKey)?;
+        let shared = crypto::encapsulate(to, &eseed).map_err(|_| SealError::LowOrderKey)?;
         Ok(Self { to: to.clone(), shared })
     }
 }
@@ -123,7 +124,7 @@ fn build(
     };
     let info = info(&header.to_bytes());
     let plaintext = plaintext(message, &purge_key);
-    let sealed = hpke::seal(shared, &info, &plaintext).expect("a bucket fits");
+    let sealed = crypto::seal(shared, &info, &plaintext).expect("a bucket fits");
     let envelope = Envelope::build(&header, &sealed).expect("a whole hour, a bucket, no ext");
     Sealed { envelope, purge_key }
 }

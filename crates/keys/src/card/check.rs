@@ -5,7 +5,7 @@ use tortalk_model::limits::SEALING_KEY_LIFE;
 
 use super::layout::Fields;
 use super::{CardError, CardKind, MailboxKind};
-use crate::{IdentitySecret, Signature, mailbox_owner, name, public};
+use crate::{IdentitySecret, Signature, crypto, mailbox_owner, name};
 
 /// The identity's signature over everything before it.
 pub(super) fn sign(identity: &IdentitySecret, signed: &[u8]) -> Signature {
@@ -23,7 +23,7 @@ pub(super) fn all(fields: &Fields, signed: &[u8]) -> Result<(), CardError> {
 
 fn keys(fields: &Fields) -> Result<(), CardError> {
     // req: IDN-01
-    let key = |field, bytes: &[u8; 32]| match public::check_key(bytes) {
+    let key = |field, bytes: &[u8; 32]| match crypto::check_key(bytes) {
         Ok(_) => Ok(()),
         Err(fault) => Err(CardError::Key { field, fault }),
     };
@@ -79,7 +79,7 @@ fn ownership(fields: &Fields) -> Result<(), CardError> {
 
 fn signature(fields: &Fields, signed: &[u8]) -> Result<(), CardError> {
     let key = fields.identity.as_bytes();
-    let verified = public::verify(key, SIGN_CARD, signed, &fields.signature);
+    let verified = crypto::verify(key, SIGN_CARD, signed, &fields.signature);
     // req: IDN-42
     if verified.is_err() {
         return verified.map_err(CardError::Signature);

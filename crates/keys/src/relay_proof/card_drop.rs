@@ -8,7 +8,7 @@ use tortalk_model::bytes::Writer;
 use tortalk_model::hash::label::SIGN_CARD_DROP;
 use tortalk_model::limits::relay::CARD_BLOB_BYTES_MAX;
 
-use crate::{MailboxSecret, Signature, SignatureError, public};
+use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
 /// Signs a drop as the owner of a mailbox.
 ///
@@ -33,7 +33,7 @@ pub fn verify(
     if blob.is_empty() || blob.len() > CARD_BLOB_BYTES_MAX {
         return Err(SignatureError::Invalid);
     }
-    public::verify(mailbox.as_bytes(), SIGN_CARD_DROP, &signed(mailbox, seq, blob), signature)
+    crypto::verify(mailbox.as_bytes(), SIGN_CARD_DROP, &signed(mailbox, seq, blob), signature)
 }
 
 fn signed(mailbox: &MailboxKey, seq: u64, blob: &[u8]) -> Vec<u8> {

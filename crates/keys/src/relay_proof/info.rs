@@ -11,7 +11,7 @@ use tortalk_model::limits::relay::{NONCE_BYTES, VERSIONS_MAX};
 use tortalk_model::{Epoch, RelayKey, UnixMillis};
 
 use crate::relay::Authority;
-use crate::{RelaySecret, Signature, SignatureError, public};
+use crate::{RelaySecret, Signature, SignatureError, crypto};
 
 /// What a relay says of itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub fn verify(
     if claim.versions.is_empty() || claim.versions.len() > VERSIONS_MAX {
         return Err(SignatureError::Invalid);
     }
-    public::verify(relay.as_bytes(), SIGN_RELAY_INFO, &signed(claim), signature)
+    crypto::verify(relay.as_bytes(), SIGN_RELAY_INFO, &signed(claim), signature)
 }
 
 fn signed(claim: &InfoClaim<'_>) -> Vec<u8> {

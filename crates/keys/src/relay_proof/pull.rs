@@ -13,7 +13,7 @@ use tortalk_model::limits::relay::NONCE_BYTES;
 use tortalk_model::{MailboxKey, RelayKey};
 
 use crate::relay::Authority;
-use crate::{MailboxSecret, Signature, SignatureError, public};
+use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
 /// What an owner proves and registers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub fn sign(secret: &MailboxSecret, claim: &PullClaim<'_>) -> Signature {
 /// # Errors
 /// [`SignatureError`] when the mailbox key did not sign it, or is no valid key.
 pub fn verify(claim: &PullClaim<'_>, signature: &Signature) -> Result<(), SignatureError> {
-    public::verify(claim.mailbox.as_bytes(), SIGN_RELAY_PULL, &signed(claim), signature)
+    crypto::verify(claim.mailbox.as_bytes(), SIGN_RELAY_PULL, &signed(claim), signature)
 }
 
 fn signed(claim: &PullClaim<'_>) -> Vec<u8> {

@@ -10,7 +10,7 @@ use tortalk_model::hash::label::SIGN_RELAY_RECEIPT;
 use tortalk_model::limits::relay::RECEIPT_IDS_MAX;
 use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
 
-use crate::{RelaySecret, Signature, SignatureError, public};
+use crate::{RelaySecret, Signature, SignatureError, crypto};
 
 /// What a relay says that it stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub fn verify(
     if claim.ids.is_empty() || claim.ids.len() > RECEIPT_IDS_MAX {
         return Err(SignatureError::Invalid);
     }
-    public::verify(relay.as_bytes(), SIGN_RELAY_RECEIPT, &signed(relay, claim), signature)
+    crypto::verify(relay.as_bytes(), SIGN_RELAY_RECEIPT, &signed(relay, claim), signature)
 }
 
 fn signed(relay: &RelayKey, claim: &ReceiptClaim<'_>) -> Vec<u8> {

@@ -109,8 +109,8 @@ impl Forge {
         *plaintext.last_mut().expect("a bucket") |= self.last_byte;
         let info = info(&self.header.to_bytes());
         let eseed = Zeroizing::new([13; 64]);
-        let shared = hpke::encapsulate(self.key.public(), &eseed).expect("a good key");
-        let sealed = hpke::seal(shared, &info, &plaintext).expect("a bucket fits");
+        let shared = crypto::encapsulate(self.key.public(), &eseed).expect("a good key");
+        let sealed = crypto::seal(shared, &info, &plaintext).expect("a bucket fits");
         Envelope::build(&self.header, &sealed).expect("a well-formed envelope")
     }
 
@@ -280,7 +280,7 @@ fn every_field_of_the_header_is_bound() {
     let mut key_id = good.header().clone();
     key_id.key_id = KeyId::from_bytes([0; 8]);
     for header in [suite, key_id] {
-        assert!(hpke::open(&bobs_key(), &info(&header.to_bytes()), good.sealed()).is_err());
+        assert!(crypto::open(&bobs_key(), &info(&header.to_bytes()), good.sealed()).is_err());
     }
     // An extension of a later version is bound and does no harm.
     let mut forge = Forge::of(&text(5));

@@ -4,18 +4,15 @@ use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::Source;
 
-/// The only files that may ask for `cfg(fuzzing)`: there cryptography gives way
-/// to hashes, and private layouts have a door. No other build has any of it.
+/// The only files that may ask for `cfg(fuzzing)`, all of them roots of crates: there a module of
+/// hashes takes the place of cryptography, and private layouts get a door.
 const FILES: &[&str] = &[
     // These refuse to be built with it.
     "crates/cli/src/main.rs",
+    "crates/desktop/src/main.rs",
     "crates/relay/src/main.rs",
     "crates/keys/src/lib.rs",
-    "crates/keys/src/public.rs",
-    "crates/keys/src/secret.rs",
     "crates/link/src/lib.rs",
-    "crates/link/src/resolver.rs",
-    "crates/seal/src/hpke.rs",
     "crates/seal/src/lib.rs",
     "crates/store/src/lib.rs",
     "crates/tor/src/lib.rs",
