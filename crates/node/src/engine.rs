@@ -308,11 +308,9 @@ impl Engine {
 
     /// When the machine wants to be asked again.
     fn deadline(&self) -> Instant {
-        let clock = &self.around.clock;
-        let due = || clock.instant(self.mesh.next_deadline(clock.now()));
-        let deadline = self.state.next_try().unwrap_or_else(due);
-        let keys = self.around.clock.instant(self.key_looks.next);
-        deadline.min(keys).max(self.rested)
+        let now = self.around.clock.now();
+        let due = self.state.next_try(now.mono).unwrap_or_else(|| self.mesh.next_deadline(now));
+        self.around.clock.instant(due.min(self.key_looks.next)).max(self.rested)
     }
 
     /// Deals with an input and everything else that is there, in one commit.
@@ -325,7 +323,7 @@ impl Engine {
     }
 
     fn fill(&mut self, batch: &mut Batch, first: Option<EngineInput>) -> Result<(), StoreError> {
-        if !self.state.is_broken() {
+        if !self.is_broken() {
             self.wake(batch)?;
         }
         let (mut inputs, mut bytes) = (0, 0);
@@ -389,7 +387,7 @@ impl Engine {
             // One that began before this node was called otherwise: both ends would judge by
             // other ids which of two links to keep.
             EngineInput::LinkUp { orders, own, .. }
-                if self.state.is_broken() || own != self.config.instance_id =>
+                if self.is_broken() || own != self.config.instance_id =>
             {
                 LinkTable::turn_away(&orders);
                 Ok(())
@@ -401,7 +399,7 @@ impl Engine {
                     self.around.relays.iter().for_each(Relays::try_now);
                 }
                 self.over_tor.note(&input);
-                if self.state.is_broken() { Ok(()) } else { self.step(batch, input) }
+                if self.is_broken() { Ok(()) } else { self.step(batch, input) }
             }
             EngineInput::LinkUp { link, orders, role, peer, handshake_hash, way, .. } => {
                 let (identity, instance_id) = (peer.identity, peer.instance_id);
@@ -473,15 +471,14 @@ impl Engine {
             self.absorb(batch, ready)?;
         }
         if batch.open {
-            self.commit()?;
+            self.store.commit()?;
         }
         Ok(())
     }
 
-    fn commit(&mut self) -> Result<(), StoreError> {
-        #[cfg(test)]
-        tests::injected_fault()?;
-        self.store.commit()
+    /// Whether nothing is tried unasked, because the store has just failed.
+    fn is_broken(&self) -> bool {
+        self.state.is_broken(self.around.clock.mono())
     }
 
     fn contacts(&mut self) -> Result<&Contacts, StoreError> {

@@ -54,6 +54,8 @@ pub(crate) struct Links {
     phase: watch::Receiver<Phase>,
     outlet: Arc<Outlet>,
     guard: Guard,
+    /// A peer that takes nothing for so long is gone.
+    stall_max: Duration,
     observed: Observed,
     /// Held by every connection; all are gone when the last clone is.
     alive: Mutex<Option<mpsc::Sender<()>>>,
@@ -116,6 +118,7 @@ impl Links {
             phase,
             outlet,
             guard: Guard::default(),
+            stall_max: Duration::from_secs(30),
             observed: Observed::default(),
             alive: Mutex::new(Some(alive)),
         };

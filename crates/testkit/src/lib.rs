@@ -6,6 +6,7 @@
 //! - [`Seeded`]: repeatable randomness behind the model's `Entropy`
 //! - [`vectors`]: the files in `spec/vectors/`, written and checked
 //! - [`crash`]: what a store holds after the power went off, at every moment
+//! - [`disk`]: a disk that is full or fails
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - [`started`]: programs that not every machine has
 //! - [`holds`]: whether some bytes are anywhere in others
@@ -14,6 +15,7 @@
 #![deny(missing_docs)]
 
 pub mod crash;
+pub mod disk;
 pub mod hex;
 mod programs;
 mod search;

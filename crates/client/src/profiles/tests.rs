@@ -14,7 +14,7 @@ fn passphrase(text: &str) -> Passphrase {
 
 fn made(dir: &Path, name: &str, secret: Option<&str>) {
     let secret = secret.map(passphrase);
-    let cost = Argon2Cost::FOR_TESTS;
+    let cost = Argon2Cost::MIN;
     let new = NewProfile { dir, name, passphrase: secret.as_ref(), cost, person: None };
     drop(profile::create(&new, UnixMillis(1_800_000_000_000), &mut OsEntropy).expect("a profile"));
 }

@@ -4,7 +4,7 @@
 //! there. A desktop without such a service is left in peace.
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::mpsc::{self, Receiver, Sender};
+use std::sync::mpsc::{self, Sender};
 use std::time::Duration;
 
 use futures_lite::StreamExt as _;
@@ -56,11 +56,8 @@ impl Notifier {
     /// `on_click` is called on another thread.
     pub fn start(on_click: impl Fn(Click) + Send + 'static) -> Self {
         let (orders, received) = mpsc::channel();
-        let back = orders.clone();
-        aside("notifications", move || {
-            Worker { orders: back, service: None, shown: BTreeMap::new(), told: false, on_click }
-                .run(&received);
-        });
+        let worker = Worker::new(orders.clone(), on_click);
+        aside("notifications", move || worker.run(received));
         Self { orders }
     }
 
@@ -87,25 +84,12 @@ impl Drop for Notifier {
 }
 
 enum Order {
-    Show {
-        chat: String,
-        note: Note,
-    },
-    Withdraw {
-        chat: String,
-    },
-    Clicked {
-        id: u32,
-        action: String,
-    },
-    Gone {
-        id: u32,
-    },
+    Show { chat: String, note: Note },
+    Withdraw { chat: String },
+    Clicked { id: u32, action: String },
+    Gone { id: u32 },
     Lost,
     End,
-    /// Answered when everything before it is done.
-    #[cfg(test)]
-    Asked(Sender<()>),
 }
 
 struct Worker<F> {
@@ -119,8 +103,12 @@ struct Worker<F> {
 }
 
 impl<F: Fn(Click)> Worker<F> {
-    fn run(mut self, orders: &Receiver<Order>) {
-        while let Ok(order) = orders.recv() {
+    const fn new(orders: Sender<Order>, on_click: F) -> Self {
+        Self { orders, service: None, shown: BTreeMap::new(), told: false, on_click }
+    }
+
+    fn run(mut self, orders: impl IntoIterator<Item = Order>) {
+        for order in orders {
             match order {
                 Order::Show { chat, note } => match block_on(self.show(&chat, &note)) {
                     Ok(id) => {
@@ -151,8 +139,6 @@ impl<F: Fn(Click)> Worker<F> {
                 }
                 Order::Lost => self.service = None,
                 Order::End => break,
-                #[cfg(test)]
-                Order::Asked(done) => done.send(()).expect("the test listens"),
             }
         }
         std::mem::take(&mut self.shown).into_values().for_each(|id| self.close(id));

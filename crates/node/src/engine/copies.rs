@@ -84,7 +84,7 @@ impl Engine {
     /// Others may know more of this profile than it does itself: then it is an older
     /// copy, however it came here.
     pub(super) fn look_after_copies(&mut self) -> Result<(), StoreError> {
-        if self.copied != Copied::No || !self.mesh.is_older_copy() || self.state.is_broken() {
+        if self.copied != Copied::No || !self.mesh.is_older_copy() || self.is_broken() {
             return Ok(());
         }
         self.copied = Copied::Found;

@@ -34,7 +34,7 @@ impl Engine {
         // req: GSP-02
         self.lose_links(ByeReason::Unspecified);
         self.contacts = None;
-        if self.state.store_failed(&line) {
+        if self.state.store_failed(&line, self.around.clock.mono()) {
             tracing::error!("{line}");
             self.tell(NodeEvent::StoreFailed { message: line });
         }

@@ -20,6 +20,6 @@ impl Engine {
         if let Some(links) = &self.around.links {
             links.rename(instance_id);
         }
-        if self.state.is_broken() { Ok(()) } else { self.step(batch, Input::Renamed(instance_id)) }
+        if self.is_broken() { Ok(()) } else { self.step(batch, Input::Renamed(instance_id)) }
     }
 }

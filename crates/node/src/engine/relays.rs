@@ -24,7 +24,7 @@ impl Engine {
     ) -> Result<(), StoreError> {
         let input = self.around.relays.as_mut().and_then(|relays| relays.take(report));
         match input {
-            Some(input) if !self.state.is_broken() => self.step(batch, Input::Relay(input)),
+            Some(input) if !self.is_broken() => self.step(batch, Input::Relay(input)),
             _ => Ok(()),
         }
     }

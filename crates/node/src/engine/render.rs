@@ -21,8 +21,6 @@ use crate::relays::Condition;
 impl Engine {
     /// The line for an event of the machine, or `None` for one without a line.
     pub(super) fn render_event(&mut self, event: Event) -> Result<Option<NodeEvent>, StoreError> {
-        #[cfg(test)]
-        super::tests::unreadable()?;
         Ok(Some(match event {
             Event::Received(message) => {
                 let name = self.name_of(&message.contact)?;
@@ -149,8 +147,6 @@ impl Engine {
 
     /// Around one contact, or around all.
     fn around_contacts(&self, one: Option<&IdentityKey>) -> Result<AroundContacts, StoreError> {
-        #[cfg(test)]
-        super::tests::unreadable()?;
         let unread = match one {
             Some(one) => BTreeMap::from([(*one, self.store.unread_from(one)?)]),
             None => self.store.unread()?.into_iter().collect(),

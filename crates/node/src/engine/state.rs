@@ -1,6 +1,8 @@
 //! How the machine stands to the store: it runs, or is broken until when and why.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use tortalk_model::MonoMillis;
 
 /// The first pause after a failure; each further one is twice as long.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
@@ -29,7 +31,7 @@ struct Fault {
     /// One line: what is wrong and what to do.
     line: String,
     /// Until then links are turned away and nothing is tried unasked.
-    until: Instant,
+    until: MonoMillis,
     pause: Duration,
 }
 
@@ -40,8 +42,8 @@ impl State {
     }
 
     /// Whether nothing is tried unasked, because the store has just failed.
-    pub(super) fn is_broken(&self) -> bool {
-        self.fault.as_ref().is_some_and(|fault| Instant::now() < fault.until)
+    pub(super) fn is_broken(&self, now: MonoMillis) -> bool {
+        self.fault.as_ref().is_some_and(|fault| now < fault.until)
     }
 
     /// What is wrong with the store, as far as is known.
@@ -50,10 +52,10 @@ impl State {
     }
 
     /// When the engine is to try again; `None` while the machine says when it is due.
-    pub(super) fn next_try(&self) -> Option<Instant> {
+    pub(super) fn next_try(&self, now: MonoMillis) -> Option<MonoMillis> {
         match &self.fault {
-            Some(fault) if self.is_broken() => Some(fault.until),
-            _ => (self.machine != Machine::Running).then(Instant::now),
+            Some(fault) if self.is_broken(now) => Some(fault.until),
+            _ => (self.machine != Machine::Running).then_some(now),
         }
     }
 
@@ -83,25 +85,16 @@ impl State {
     }
 
     /// The store did not take what it was given. Whether that is news.
-    pub(super) fn store_failed(&mut self, line: &str) -> bool {
+    pub(super) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
         let before = self.fault.take();
         let is_news = before.as_ref().is_none_or(|before| before.line != line);
         let pause = before.map_or(PAUSE_MIN, |before| (before.pause * 2).min(PAUSE_MAX));
-        self.fault = Some(Fault { line: line.to_owned(), until: Instant::now() + pause, pause });
+        self.fault = Some(Fault { line: line.to_owned(), until: now + pause, pause });
         is_news
     }
 
     /// The store has taken something. Whether that is news.
     pub(super) fn store_works(&mut self) -> bool {
         self.fault.take().is_some()
-    }
-
-    /// Lets the pause after a failure be over; how long it was still.
-    #[cfg(test)]
-    pub(super) fn end_pause(&mut self) -> Duration {
-        let fault = self.fault.as_mut().expect("there is a fault");
-        let left = fault.until - Instant::now();
-        fault.until = Instant::now();
-        left
     }
 }

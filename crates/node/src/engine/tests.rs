@@ -3,7 +3,6 @@ mod names;
 mod programs;
 mod safety;
 
-use std::cell::Cell;
 use std::time::Duration;
 
 use tempfile::TempDir;
@@ -11,6 +10,7 @@ use tokio::sync::Notify;
 use tortalk_mesh::Visibility;
 use tortalk_model::{DeviceId, InstanceId, UnixMillis};
 use tortalk_sqlite::StoreFault;
+use tortalk_testkit::disk::{Fault, failing};
 
 use super::*;
 use crate::control::event::NodeEvent;
@@ -18,23 +18,6 @@ use crate::control::protocol::ErrorKind;
 use crate::handle::unix_now;
 use crate::links::LinkOrder;
 use crate::profile::{self, Argon2Cost, NewProfile};
-
-thread_local! {
-    /// What the next commits meet with.
-    static FAULT: Cell<Option<StoreFault>> = const { Cell::new(None) };
-    static COMMITS: Cell<u32> = const { Cell::new(0) };
-    /// What reading meets with while something is shown that is committed.
-    static UNREADABLE: Cell<Option<StoreFault>> = const { Cell::new(None) };
-}
-
-pub(super) fn injected_fault() -> Result<(), StoreError> {
-    COMMITS.set(COMMITS.get() + 1);
-    FAULT.get().map_or(Ok(()), |fault| Err(StoreError::Fault(fault)))
-}
-
-pub(super) fn unreadable() -> Result<(), StoreError> {
-    UNREADABLE.get().map_or(Ok(()), |fault| Err(StoreError::Fault(fault)))
-}
 
 /// An engine that the test drives by hand.
 struct Bench {
@@ -145,18 +128,33 @@ impl Bench {
         std::iter::from_fn(|| self.events.try_recv().ok()).map(|line| line.event).collect()
     }
 
-    /// Opens the store anew, as a start does.
-    fn reopen(&mut self) {
+    /// Opens the store anew, as a start does, after another program has run `sql` on its file.
+    fn reopen_after(&mut self, sql: &str) {
         let (path, key) =
             (self.engine.profile.store_path().to_owned(), self.engine.profile.key().clone());
-        let other = Store::create(&path.with_extension("other"), key.clone(), Box::new(OsEntropy));
+        let aside = TempDir::new().unwrap();
+        let other = Store::create(&aside.path().join("other"), key.clone(), Box::new(OsEntropy));
         drop(core::mem::replace(&mut self.engine.store, other.unwrap()));
+        rusqlite::Connection::open(&path).unwrap().execute_batch(sql).unwrap();
         self.engine.store = Store::open(&path, key, Box::new(OsEntropy)).unwrap();
     }
 
-    /// Lets the pause after a failure be over.
-    fn wait_out_the_pause(&mut self) {
-        self.engine.state.end_pause();
+    /// Lets the pause after a failure be over; how long it was still.
+    fn wait_out_the_pause(&self) -> Duration {
+        let clock = &self.engine.around.clock;
+        let now = clock.mono();
+        let until = self.engine.state.next_try(now).expect("the store has failed");
+        clock.advance(until.0 - now.0);
+        until.since(now)
+    }
+
+    /// How many stand in SQLite's log: the last frame of each says how large the database is.
+    fn commits(&self) -> usize {
+        let log =
+            std::fs::read(format!("{}-wal", self.engine.profile.store_path().display())).unwrap();
+        let (header, frames) = log.split_at(32);
+        let page_bytes = u32::from_be_bytes(header[8..12].try_into().unwrap()) as usize;
+        frames.chunks(24 + page_bytes).filter(|frame| frame[4..8] != [0; 4]).count()
     }
 }
 
@@ -193,7 +191,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     while before.try_recv().is_ok() {}
     bench.told();
 
-    FAULT.set(Some(StoreFault::Full));
+    let Some(disk) = failing(Fault::Full) else { return };
     let refused = bench.ask(send("lost?")).unwrap_err();
     assert_eq!(refused.kind, ErrorKind::StoreFailed);
     assert_eq!(
@@ -217,7 +215,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     assert!(bench.told().is_empty());
 
     // There is room again: the next request finds out, at once.
-    FAULT.set(None);
+    drop(disk);
     assert!(matches!(bench.ask(send("kept")), Ok(Response::Queued(_))));
     assert!(bench.told().contains(&NodeEvent::StoreWorks));
     let Ok(Response::History { messages }) = bench.ask(history()) else { panic!("no history") };
@@ -231,13 +229,13 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
 fn links_are_let_in_again_after_a_pause_that_grows() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
-    FAULT.set(Some(StoreFault::Io));
+    let Some(disk) = failing(Fault::Broken) else { return };
     bench.ask(send("x")).unwrap_err();
-    let first = bench.engine.state.end_pause();
+    let first = bench.wait_out_the_pause();
     bench.ask(send("x")).unwrap_err();
-    let second = bench.engine.state.end_pause();
+    let second = bench.wait_out_the_pause();
     assert!(second > first + Duration::from_millis(500), "{first:?} {second:?}");
-    FAULT.set(None);
+    drop(disk);
     bench.wait_out_the_pause();
     let mut given = bench.link_up(1, peer);
     assert!(matches!(given.try_recv(), Ok(LinkOrder::Admit)));
@@ -247,13 +245,12 @@ fn links_are_let_in_again_after_a_pause_that_grows() {
 fn a_damaged_database_ends_the_engine_with_its_line() {
     let mut bench = Bench::new();
     bench.add(7);
-    FAULT.set(Some(StoreFault::Damaged));
+    bench.reopen_after("ALTER TABLE message RENAME COLUMN shown TO lost");
     let (request, mut answered) = asked(1, send("x"));
     let ended = bench.engine.batch(Some(request));
     assert_eq!(ended, Err(StoreError::Fault(StoreFault::Damaged)));
     let refused = answered.try_recv().unwrap().unwrap_err();
     assert!(refused.message.contains("damaged"), "{}", refused.message);
-    FAULT.set(None);
 }
 
 #[test]
@@ -261,14 +258,25 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
     let mut bench = Bench::new();
     let peer = bench.add(7).to_string();
     bench.told();
-    for (fault, name) in [(StoreFault::Io, "P7"), (StoreFault::Damaged, "p7")] {
-        UNREADABLE.set(Some(fault));
+    let hide = "ALTER TABLE message RENAME TO m; ALTER TABLE unread RENAME TO u;";
+    let mend = "DROP VIEW message; DROP VIEW unread;
+        ALTER TABLE m RENAME TO message; ALTER TABLE u RENAME TO unread;";
+    // A number that overflows is an error like any other; a text in its place is damage.
+    for (value, is_damage, name) in [("abs(1 << 63)", false, "P7"), ("'text'", true, "p7")] {
         let (text, mut sent) = asked(1, send("kept"));
         let (name, mut renamed) = asked(1, Request::Rename { who: "p7".into(), name: name.into() });
         assert!(bench.inputs.try_send(name).is_ok(), "there is room");
+        let mut batch = Batch::default();
+        bench.engine.fill(&mut batch, Some(text)).unwrap();
+        bench.engine.make_durable(&mut batch).unwrap();
+        bench.reopen_after(&format!(
+            "{hide}
+            CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
+            CREATE VIEW unread AS SELECT person, {value} AS count FROM m;"
+        ));
         // What is damaged ends the engine, but only when all is said.
-        let ended = bench.engine.batch(Some(text));
-        assert_eq!(ended.is_err(), fault == StoreFault::Damaged, "{ended:?}");
+        let ended = bench.engine.dispatch(batch);
+        assert_eq!(ended.is_err(), is_damage, "{ended:?}");
         assert!(matches!(sent.try_recv(), Ok(Ok(Response::Queued(_)))), "{sent:?}");
         match renamed.try_recv() {
             Ok(Ok(Response::Contact { contact })) => assert_eq!(contact.identity, peer),
@@ -277,7 +285,7 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
         // Whoever listens is told to look again, in place of what cannot be shown.
         let told = bench.told();
         assert!(matches!(told[..], [NodeEvent::Missed { count: 1.. }]), "{told:?}");
-        UNREADABLE.set(None);
+        bench.reopen_after(mend);
     }
     assert_eq!(bench.ask(history()).map(count), Ok(2), "each text is there once");
 }
@@ -319,14 +327,14 @@ fn a_hint_changes_nothing_that_is_stored_and_no_link() {
     let peer = bench.add(7);
     let mut orders = bench.link_up(1, peer);
     while orders.try_recv().is_ok() {}
-    let before = (COMMITS.get(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
+    let before = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
     let address = ([192, 0, 2, 1], 45_454).into();
     for instance_id in [InstanceId::from_bytes([2; 16]), InstanceId::from_bytes([9; 16])] {
         let heard = Input::Heard { address, instance_id };
         bench.engine.batch(Some(EngineInput::Mesh(heard))).unwrap();
         bench.engine.batch(Some(EngineInput::Mesh(Input::Neighbour { address }))).unwrap();
     }
-    let after = (COMMITS.get(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
+    let after = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
     assert_eq!(before, after);
     assert!(orders.try_recv().is_err(), "the link is told nothing");
 }
@@ -335,10 +343,10 @@ fn a_hint_changes_nothing_that_is_stored_and_no_link() {
 fn what_is_there_shares_one_commit_and_a_question_needs_none() {
     let mut bench = Bench::new();
     bench.add(7);
-    let before = COMMITS.get();
+    let before = bench.commits();
     bench.ask(history()).unwrap();
     bench.ask(Request::Nearby).unwrap();
-    assert_eq!(COMMITS.get(), before, "nothing was written");
+    assert_eq!(bench.commits(), before, "nothing was written");
 
     let mut answers = Vec::new();
     for number in 0..100 {
@@ -347,7 +355,7 @@ fn what_is_there_shares_one_commit_and_a_question_needs_none() {
         answers.push(answered);
     }
     assert_eq!(bench.ask(history()).map(count), Ok(50), "the newest fifty of a hundred");
-    assert_eq!(COMMITS.get(), before + 1);
+    assert_eq!(bench.commits(), before + 1);
     assert!(answers.iter_mut().all(|answer| matches!(answer.try_recv(), Ok(Ok(_)))));
 }
 
@@ -363,7 +371,7 @@ fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
     let mut bench = Bench::new();
     bench.add(7);
     bench.ask(send("the quick fox")).unwrap();
-    bench.reopen();
+    bench.reopen_after("");
     let [mut found, mut later] = [(); 2].map(|()| {
         let Request::History { with, before, below, after, limit, .. } = history() else {
             panic!()

@@ -31,9 +31,6 @@ const FIRST_READ_BYTES: usize = 2 * 1024;
 const READ_BYTES: usize = 64 * 1024;
 /// Waiting for a peer that does not read: more is not kept.
 const OUTPUT_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// A peer that takes nothing for so long is gone.
-const STALL_MAX: Duration =
-    if cfg!(test) { Duration::from_secs(3) } else { Duration::from_secs(30) };
 /// What is queued when a link is closed gets this long to leave.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
 
@@ -284,7 +281,7 @@ impl Connection {
             let mut deadline = self.links.clock.instant(deadline);
             let writing = !self.out.is_empty();
             if writing {
-                deadline = deadline.min(self.progress + STALL_MAX);
+                deadline = deadline.min(self.progress + self.links.stall_max);
             }
             let reading = self.handing.is_none();
             tokio::select! {
@@ -320,7 +317,7 @@ impl Connection {
                     }
                 }
                 () = sleep_until(deadline.into()) => {
-                    if writing && self.progress.elapsed() >= STALL_MAX {
+                    if writing && self.progress.elapsed() >= self.links.stall_max {
                         tracing::info!(link = self.id.0, "the peer does not read");
                         return End::Now;
                     }

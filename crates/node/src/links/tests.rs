@@ -35,7 +35,8 @@ impl Side {
         let (to_engine, inputs) = mpsc::channel(1);
         let (sender, phase) = watch::channel(Phase::Running);
         let outlet = Outlet::new(false, tortalk_tor::Options::default());
-        let (links, gone) = Links::new(me, Clock::system(), to_engine, phase, outlet);
+        let (mut links, gone) = Links::new(me, Clock::system(), to_engine, phase, outlet);
+        Arc::get_mut(&mut links).expect("nobody has them yet").stall_max = Duration::from_secs(3);
         links.begin_to_answer();
         Self { links, inputs, gone, phase: sender }
     }

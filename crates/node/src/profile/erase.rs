@@ -41,9 +41,7 @@ pub(super) fn mark(path: &Path) -> Result<Marked, FileError> {
         other => other,
     };
     renamed
-        .and_then(|()| reached())
         .and_then(|()| files::sync_folder_of(&marked))
-        .and_then(|()| reached())
         .map_err(|error| FileError::unwritable(path, &error))?;
     Ok(Marked(marked))
 }
@@ -94,9 +92,7 @@ fn wipe(path: &Path) -> io::Result<()> {
     {
         overwrite(&OpenOptions::new().write(true).open(&target)?)?;
         fs::remove_file(&target)?;
-        reached()?;
         files::sync_folder_of(&target)?;
-        reached()?;
     }
     match fs::remove_file(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
@@ -119,20 +115,7 @@ pub(super) fn overwrite(mut file: &File) -> io::Result<()> {
             file.write_all(block)?;
             left -= block.len() as u64;
         }
-        reached()?;
         file.sync_all()?;
-        reached()?;
     }
-    Ok(())
-}
-
-/// Where a test lets the process end.
-#[cfg(test)]
-fn reached() -> io::Result<()> {
-    super::tests::erasing::crash_here()
-}
-
-#[cfg(not(test))]
-const fn reached() -> io::Result<()> {
     Ok(())
 }

@@ -38,16 +38,16 @@ pub struct Argon2Cost {
 impl Argon2Cost {
     /// 128 MiB, 4 passes, 1 lane: about half a second on a slow laptop.
     pub const DEFAULT: Self = Self { memory_kib: 128 * 1024, passes: 4, lanes: 1 };
-    /// As little as is accepted at all. **For tests only.**
-    pub const FOR_TESTS: Self = Self { memory_kib: MEMORY_KIB_MIN, passes: 1, lanes: 1 };
+    /// The least that a file may name; it holds up no guessing.
+    pub const MIN: Self = Self { memory_kib: MEMORY_KIB_MIN, passes: 1, lanes: 1 };
     /// What stands in a file without a passphrase.
     pub(super) const NONE: Self = Self { memory_kib: 0, passes: 0, lanes: 0 };
 
     /// A cost from a file, if it is within bounds.
     pub(super) const fn bounded(memory_kib: u32, passes: u32, lanes: u32) -> Option<Self> {
-        let memory = memory_kib <= MEMORY_KIB_MAX && memory_kib >= MEMORY_KIB_MIN;
-        let passes_hold = passes >= 1 && passes <= PASSES_MAX;
-        let lanes_hold = lanes >= 1 && lanes <= LANES_MAX && memory_kib / 8 >= lanes;
+        let memory = memory_kib <= MEMORY_KIB_MAX && memory_kib >= Self::MIN.memory_kib;
+        let passes_hold = passes >= Self::MIN.passes && passes <= PASSES_MAX;
+        let lanes_hold = lanes >= Self::MIN.lanes && lanes <= LANES_MAX && memory_kib / 8 >= lanes;
         if memory && passes_hold && lanes_hold {
             Some(Self { memory_kib, passes, lanes })
         } else {

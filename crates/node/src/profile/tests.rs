@@ -1,4 +1,4 @@
-pub(super) mod erasing;
+mod erasing;
 mod notes;
 mod onion;
 mod place;
@@ -38,8 +38,7 @@ fn place() -> (TempDir, PathBuf) {
 }
 
 fn make(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, CreateError> {
-    let new =
-        NewProfile { dir, name: "Alice", passphrase, cost: Argon2Cost::FOR_TESTS, person: None };
+    let new = NewProfile { dir, name: "Alice", passphrase, cost: Argon2Cost::MIN, person: None };
     create(&new, NOW, &mut OsEntropy)
 }
 
@@ -171,7 +170,7 @@ fn a_passphrase_is_set_changed_and_removed_without_touching_anything_else() {
     for (old, new) in steps {
         let profile = open(&dir, old).expect("the old one holds");
         profile
-            .set_passphrase(new, Argon2Cost::FOR_TESTS, &mut OsEntropy)
+            .set_passphrase(new, Argon2Cost::MIN, &mut OsEntropy)
             .expect("the file can be replaced");
         drop(profile);
         if let Some(old) = old
@@ -426,7 +425,7 @@ fn a_making_that_fails_leaves_nothing() {
         dir: &parent.path().join("bob"),
         name: &long,
         passphrase: None,
-        cost: Argon2Cost::FOR_TESTS,
+        cost: Argon2Cost::MIN,
         person: None,
     };
     assert!(matches!(create(&new, NOW, &mut OsEntropy), Err(CreateError::Name(_))));

@@ -23,19 +23,13 @@ const HTTP2: &[u8] = b"h2";
 /// Makes TLS of streams.
 pub(crate) struct Tls {
     /// What stands for certificates; read when it is first needed.
-    roots: OnceCell<Arc<RootCertStore>>,
+    pub(super) roots: OnceCell<Arc<RootCertStore>>,
 }
 
 impl Tls {
     /// With the authorities that this machine trusts.
     pub(crate) const fn of_this_machine() -> Self {
         Self { roots: OnceCell::const_new() }
-    }
-
-    /// With these authorities only.
-    #[cfg(test)]
-    pub(crate) fn trusting(roots: RootCertStore) -> Self {
-        Self { roots: OnceCell::new_with(Some(Arc::new(roots))) }
     }
 
     /// The handshake, with a certificate for `host` that is good.

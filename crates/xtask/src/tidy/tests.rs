@@ -355,6 +355,16 @@ fn programs_have_nothing_for_tests_alone() {
     let of = |text: &'static str| [("crates/mesh/Cargo.toml", ""), (at, text)];
     clean(product::check, &of("#[cfg(test)]\nmod tests;\nfn a() {}"));
     let place = "crates/mesh/src/a.rs:1: ";
-    one(product::check, &of("#[cfg(test)] fn a() {}"), place, "for tests alone");
+    clean(product::check, &of("#[cfg(all(test, unix))]\npub(crate) mod tests { fn a() {} }"));
+    for hook in [
+        "#[cfg(test)] fn a() {}",
+        "#[cfg(test)] #[inline] fn a() {}",
+        "#[cfg(test)] use tests::clock;",
+        "#[cfg(not(test))] fn a() {}",
+        "#[cfg_attr(test, derive(Debug))] struct A;",
+        "const A: u8 = if cfg!(test) { 3 } else { 30 };",
+    ] {
+        one(product::check, &of(hook), place, "for tests alone");
+    }
     one(product::check, &of("#[cfg(feature = \"x\")] fn a() {}"), place, "every build");
 }

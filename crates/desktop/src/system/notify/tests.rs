@@ -126,14 +126,15 @@ fn a_service_that_comes_later_is_found() {
     if !test::has_bus(concat!(module_path!(), "::a_service_that_comes_later_is_found")) {
         return;
     }
-    let notifier = Notifier::start(|_| {});
-    notifier.show("bob", note("Bob", "lost"));
-    // Answered only after what was ordered before has been tried.
-    let (done, tried) = mpsc::channel();
-    notifier.order(Order::Asked(done));
-    next(&tried);
-    let (_service, asked) = Service::start(&[]);
-    notifier.show("bob", note("Bob", "1 < 2"));
+    let show = |text| Order::Show { chat: "bob".to_owned(), note: note("Bob", text) };
+    let mut service = None;
+    // Taken only when the order before it has been tried.
+    let later = std::iter::once_with(|| {
+        service = Some(Service::start(&[]));
+        show("1 < 2")
+    });
+    Worker::new(mpsc::channel().0, |_| {}).run([show("lost")].into_iter().chain(later));
+    let (_service, asked) = service.expect("both orders were taken");
     let Asked::Show { text, actions, .. } = next(&asked) else { panic!("nothing to close") };
     assert!(text == "1 < 2" && actions.is_empty());
 }

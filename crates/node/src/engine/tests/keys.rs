@@ -218,11 +218,11 @@ fn a_new_key_closes_no_link_and_is_shown_on_it() {
 fn a_machine_that_is_built_anew_has_the_keys_that_changed_meanwhile() {
     let mut bench = Bench::new();
     bench.add(7);
-    FAULT.set(Some(StoreFault::Full));
+    let Some(disk) = failing(Fault::Full) else { return };
     bench.ask(send("x")).unwrap_err();
     bench.engine.profile.renew_contact_secrets(UnixMillis(unix_now()), &mut OsEntropy).unwrap();
     bench.engine.change_keyring().unwrap();
-    FAULT.set(None);
+    drop(disk);
     bench.wait_out_the_pause();
     bench.engine.batch(None).unwrap();
     let card = bench.engine.mesh.own_contact_card().expect("a card");

@@ -95,9 +95,9 @@ fn nothing_that_fails_switches_safety_off() {
             shown.last_error = Some("it failed".to_owned());
         });
         assert!(bench.heard().iter().all(|safety| safety.on && !safety.switching));
-        FAULT.set(Some(StoreFault::Full));
+        let Some(disk) = failing(Fault::Full) else { return };
         bench.ask(send("x")).unwrap_err();
-        FAULT.set(None);
+        drop(disk);
         assert!(bench.safety(Request::Safety).on);
         assert!(outlet.wanted.borrow().on && bench.says_in_the_file());
     }

@@ -1,38 +1,11 @@
 //! Seeds end, by the clock and by nothing else.
 
-use std::cell::Cell;
-use std::io;
-
 use tortalk_model::limits::SEALING_SEED_KEPT;
 use tortalk_model::{MonoMillis, Now};
+use tortalk_testkit::disk::{Fault, failing};
 
 use super::search::search;
 use super::*;
-
-thread_local! {
-    /// How many more steps of erasing are made before the process ends.
-    static STEPS_LEFT: Cell<Option<u32>> = const { Cell::new(None) };
-}
-
-/// Called after each step of erasing.
-pub(in crate::profile) fn crash_here() -> io::Result<()> {
-    match STEPS_LEFT.get() {
-        Some(0) => Err(io::Error::other("the process has ended here")),
-        Some(left) => {
-            STEPS_LEFT.set(Some(left - 1));
-            Ok(())
-        }
-        None => Ok(()),
-    }
-}
-
-/// Does something in a process that ends after so many steps of erasing.
-pub(super) fn crash_after<T>(steps: u32, work: impl FnOnce() -> T) -> T {
-    STEPS_LEFT.set(Some(steps));
-    let done = work();
-    STEPS_LEFT.set(None);
-    done
-}
 
 const HOUR: Duration = Duration::from_secs(3600);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -250,10 +223,10 @@ fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
         let path = dir.join("keys").join(format!("sealing-{key}.seed"));
         let marked = dir.join("keys").join(format!("sealing-{key}.seed.erasing"));
         let sealed = fs::read(&path).expect("a seed");
-        STEPS_LEFT.set(Some(steps));
+        let Some(disk) = failing(Fault::SyncsLeft(steps)) else { return };
         running.now.mono = running.now.mono + MINUTE;
         let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
-        STEPS_LEFT.set(None);
+        drop(disk);
         let at = running.now.wall;
         drop(running);
 
@@ -295,9 +268,10 @@ fn what_an_error_ends_is_done_at_the_next_look() {
     let key = one_key(&dir);
     let mut running = almost(&dir, MINUTE);
     running.now.mono = running.now.mono + MINUTE;
-    STEPS_LEFT.set(Some(3));
+    // Two for the counts, one for the mark.
+    let Some(disk) = failing(Fault::SyncsLeft(3)) else { return };
     let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
-    STEPS_LEFT.set(None);
+    drop(disk);
     assert_eq!(erased.keys, [key], "in memory it is gone from the first step on");
     assert!(erased.trouble.is_some_and(|error| !error.to_string().contains('\n')));
     assert!(running.look().is_empty());

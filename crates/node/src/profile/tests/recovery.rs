@@ -2,6 +2,7 @@
 
 use tortalk_keys::recovery::{Code, hash_of};
 use tortalk_model::IdentityKey;
+use tortalk_testkit::disk::{Fault, failing};
 
 use super::*;
 
@@ -98,8 +99,10 @@ fn a_crash_while_moving_leaves_a_profile_that_goes_on() {
         let mut profile = make(&dir, None).expect("a new profile");
         let paper = profile.make_recovery(&mut OsEntropy).expect("a disk");
         let (old, before) = (who(&profile), contents(&dir));
-        let moved = erasing::crash_after(steps, || move_on(&mut profile, &paper, ""));
-        drop(profile);
+        // The decision takes two: its file and its folder.
+        let Some(disk) = failing(Fault::SyncsLeft(2 + steps)) else { return };
+        let moved = move_on(&mut profile, &paper, "");
+        drop((disk, profile));
         if steps == 0 {
             // Nothing but the decision has come to the disk.
             before.iter().for_each(|(path, bytes)| fs::write(path, bytes).expect("a disk"));

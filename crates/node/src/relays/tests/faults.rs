@@ -195,7 +195,7 @@ pub(super) fn by_name(
     let common = Common {
         dialler: Box::new(dialler.clone()),
         ways: Ways::new(told.collect()),
-        tls: Tls::trusting(roots),
+        tls: trusting(roots),
         ..common(QUICK)
     };
     (common, dialler)
@@ -277,7 +277,7 @@ async fn first_headers(listener: TcpListener) -> Vec<u8> {
 async fn what_is_said_inside_of_tls_is_said_to_be_so() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let dialler = Box::new(Always::new(listener.local_addr().unwrap()));
-    let common = Common { dialler, tls: Tls::trusting(test_roots()), ..common(QUICK) };
+    let common = Common { dialler, tls: trusting(test_roots()), ..common(QUICK) };
     let mut bench = Bench::new(common);
     let address = RelayAddress::new(named("relay.test"), 443, key()).unwrap();
     bench.relays.apply(RelayAction::Connect { address, own: true });
@@ -298,4 +298,9 @@ async fn plain_http_beyond_this_machine_is_not_even_dialled() {
     let (common, dialler) = by_name(&relay, vec![(Scheme::Http, true)], test_roots());
     Bench::up(common, &called("relay.test", &relay)).await;
     assert_eq!(dialler.dials(), 1);
+}
+
+/// With these authorities only.
+pub(super) fn trusting(roots: RootCertStore) -> Tls {
+    Tls { roots: Arc::new(roots).into() }
 }

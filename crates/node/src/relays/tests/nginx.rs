@@ -9,9 +9,9 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 use tortalk_mesh::relay::RelayInput;
 
-use super::faults::{called, test_roots};
+use super::faults::{called, test_roots, trusting};
 use super::support::{Always, Bench, Owner, PATIENCE, QUICK, TestRelay, common};
-use crate::relays::{Common, Tls};
+use crate::relays::Common;
 
 /// What holds where the documented part says nothing else: it has to be enough by itself.
 const AROUND: &str = "
@@ -91,7 +91,7 @@ async fn streams_stay_open_behind_nginx_however_long_and_large_they_are() {
     let nginx = Nginx::start(&relay);
     let (address, owner) = (called("relay.test", &relay), Owner::new(1));
     let dialler = Box::new(Always::new(nginx.socket));
-    let common = Common { dialler, tls: Tls::trusting(test_roots()), ..common(QUICK) };
+    let common = Common { dialler, tls: trusting(test_roots()), ..common(QUICK) };
     let mut bench = Bench::up(common, &address).await;
     bench.pull(&address, &owner).await;
     let mut sent = 0;
