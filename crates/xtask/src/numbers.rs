@@ -31,9 +31,6 @@ pub(crate) fn run(_options: &Options) -> Outcome {
 /// Where everything has its row.
 const REGISTRY: &str = "spec/registry.md";
 
-/// Written by a program, not by us.
-const GENERATED: &[&str] = &["spec/COVERAGE.md"];
-
 fn check(tree: &Tree, report: &mut Report) {
     let constants = Constants::read(tree);
     let protos = Protos::read(tree);
@@ -43,7 +40,7 @@ fn check(tree: &Tree, report: &mut Report) {
 
 /// The documents of the spec.
 fn documents(tree: &Tree) -> impl Iterator<Item = (&str, &str)> {
-    tree.matching("spec/", ".md").filter(|(path, _)| !GENERATED.contains(path))
+    tree.matching("spec/", ".md")
 }
 
 #[cfg(test)]

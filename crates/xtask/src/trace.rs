@@ -6,7 +6,6 @@
 //! spec/vectors/    "req": ["GSP-12"]                 cases that a test runs
 //! spec/exceptions.toml                               what is not tested, and why
 //! spec/requirements.lock                             the sentence that the tests were read against
-//! spec/COVERAGE.md                                   all of it in tables, generated
 //! ```
 
 mod coverage;
@@ -33,9 +32,9 @@ use spec::Spec;
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Write spec/COVERAGE.md instead of comparing it
+    /// Print the code and the tests of each requirement, as Markdown
     #[arg(long)]
-    write: bool,
+    coverage: bool,
     /// Record the sentences of these requirements as read again with their tests
     #[arg(long, num_args = 0.., value_name = "ID")]
     bless: Option<Vec<Id>>,
@@ -57,13 +56,14 @@ pub(crate) fn run(options: &Options) -> Outcome {
     lock.check(&trace.spec, &mut report);
     trace.check(&mut report);
     references::check(&trace, &tree, &mut report);
-    let table = coverage::render(&trace);
-    if options.write {
-        write(&root, coverage::PATH, &table)?;
-    } else {
-        coverage::check(&tree, &table, &mut report);
-    }
-    println!("{}", coverage::Summary::of(&trace));
+    println!(
+        "{}",
+        if options.coverage {
+            coverage::render(&trace)
+        } else {
+            coverage::Summary::of(&trace).to_string()
+        }
+    );
     Ok(report.finish("trace"))
 }
 

@@ -12,8 +12,6 @@ const FILE_BYTES_MAX: u64 = 1024 * 1024;
 /// Lines of documents, by the beginning of their path.
 const DOCUMENT_LINES: &[(&str, usize)] =
     &[("README.md", 100), ("CONTRIBUTING.md", 150), ("spec/", 500)];
-/// Generated, so as long as it comes out.
-const GENERATED: &[&str] = &["spec/COVERAGE.md"];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     let mut long = Vec::new();
@@ -36,7 +34,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     if !long.is_empty() {
         report.note(format!("longer than {} lines: {}", RUST_LINES.0, long.join(", ")));
     }
-    for (path, text) in tree.matching("", ".md").filter(|(path, _)| !GENERATED.contains(path)) {
+    for (path, text) in tree.matching("", ".md") {
         let limit = DOCUMENT_LINES.iter().find(|(start, _)| path.starts_with(start));
         let lines = text.lines().count();
         if let Some((_, limit)) = limit

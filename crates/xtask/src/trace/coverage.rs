@@ -1,7 +1,4 @@
-//! `spec/COVERAGE.md`: the trace as tables that a reader can follow.
-//!
-//! It names files and tests but no lines, so it changes only when what is
-//! covered changes.
+//! The trace as tables that a reader can follow.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -9,10 +6,6 @@ use std::fmt;
 use super::exceptions::Kind;
 use super::spec::{Id, Keyword, Requirement};
 use super::{Links, Trace};
-use crate::repo::Tree;
-use crate::report::Report;
-
-pub(super) const PATH: &str = "spec/COVERAGE.md";
 
 /// Counts over all requirements.
 pub(super) struct Summary {
@@ -65,7 +58,7 @@ const fn column(keyword: Keyword) -> usize {
 /// The whole document.
 pub(super) fn render(trace: &Trace) -> String {
     let mut text = format!(
-        "# Coverage\n\nWritten by `cargo xtask trace --write`. Code: files with a mark. Tests: \
+        "# Coverage\n\nCode: files with a mark. Tests: \
          package and test, or vectors in `spec/vectors/`.\n\n{}\n",
         Summary::of(trace)
     );
@@ -108,10 +101,4 @@ fn row(text: &mut String, trace: &Trace, id: &Id, requirement: &Requirement) {
     };
     let (code, tests) = (cell(code.collect()), cell(tests));
     text.push_str(&format!("| {id} | {} | {code} | {tests} |\n", requirement.keyword));
-}
-
-pub(super) fn check(tree: &Tree, table: &str, report: &mut Report) {
-    if tree.text(PATH) != Some(table) {
-        report.fault(PATH, 0, "is not what the tree says; run `cargo xtask trace --write`");
-    }
 }

@@ -1,8 +1,8 @@
 //! Ids that documents name: each exists, and the threat model rests on nothing
 //! that is not held.
 
+use super::Trace;
 use super::spec::Id;
-use super::{Trace, coverage};
 use crate::repo::Tree;
 use crate::report::Report;
 
@@ -14,9 +14,6 @@ const CANNOT: &str = "| cannot |";
 /// MUST with a test or a plan, and each "cannot" names one.
 pub(super) fn check(trace: &Trace, tree: &Tree, report: &mut Report) {
     for (path, text) in tree.matching("", ".md") {
-        if path == coverage::PATH {
-            continue;
-        }
         let spec = path.starts_with("spec/");
         let mut in_cannot = false;
         for (index, line) in text.lines().enumerate() {

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-use super::coverage;
 use crate::repo::Tree;
 use crate::report::Report;
 
@@ -91,14 +90,12 @@ pub(crate) struct Spec {
 }
 
 impl Spec {
-    /// Reads `spec/**.md`, except what is generated.
+    /// Reads `spec/**.md`.
     pub(crate) fn read(tree: &Tree, report: &mut Report) -> Self {
         let mut spec = Self::default();
         for (path, text) in tree.matching("spec/", ".md") {
-            if path != coverage::PATH {
-                for block in blocks(text) {
-                    spec.add(path, &block, report);
-                }
+            for block in blocks(text) {
+                spec.add(path, &block, report);
             }
         }
         spec

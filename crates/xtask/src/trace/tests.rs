@@ -231,19 +231,6 @@ fn blessing_takes_over_exactly_what_was_read() {
 }
 
 #[test]
-fn a_stale_table_is_found() {
-    let tree = tree_with(coverage::PATH, "", "old");
-    let mut report = Report::default();
-    let table = coverage::render(&Trace::collect(&tree, &mut report));
-    coverage::check(&tree, &table, &mut report);
-    assert!(report.lines()[0].contains("trace --write"), "{:?}", report.lines());
-    let tree = tree_with(coverage::PATH, "", &table);
-    let mut report = Report::default();
-    coverage::check(&tree, &table, &mut report);
-    assert_eq!(report.lines(), [] as [String; 0]);
-}
-
-#[test]
 fn tests_are_named_as_the_harness_names_them() {
     let tree = Tree::of(&[("crates/a/src/lib.rs", ""), ("crates/b/src/main.rs", "")]);
     for (path, inner, expected) in [
