@@ -85,11 +85,6 @@ impl FrameDecoder {
         result
     }
 
-    /// Whether the bytes so far end between two frames.
-    pub fn is_between_frames(&self) -> bool {
-        self.partial.is_empty() && self.skip == 0
-    }
-
     fn advance(&mut self, input: &mut &[u8]) -> Result<Option<Frame>, FrameError> {
         loop {
             let skipped = self.skip.min(input.len());

@@ -137,17 +137,6 @@ impl Mesh {
         self.people.contacts.get(identity).and_then(|known| known.contact.requested)
     }
 
-    /// Whether somebody's intro card is looked for: they are added, and nothing of
-    /// them is here that a request could be sealed to.
-    pub fn wants_intro_card(&self, identity: &IdentityKey) -> bool {
-        self.is_accepted(identity)
-            && self
-                .people
-                .contacts
-                .get(identity)
-                .is_some_and(|known| known.card.is_none() && known.intro_card.is_none())
-    }
-
     /// Somebody's intro card is here: a request can be sealed to its key.
     pub(crate) fn take_intro_card<R: Read>(
         &mut self,

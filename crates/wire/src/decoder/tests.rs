@@ -119,7 +119,7 @@ fn unknown_frames_are_skipped_and_not_kept() {
     }
     let mut decoder = FrameDecoder::new();
     assert_eq!(decoder.next(&mut &stream[..4000]), Ok(None));
-    assert!(decoder.partial.is_empty() && !decoder.is_between_frames());
+    assert!(decoder.partial.is_empty() && decoder.skip > 0);
 }
 
 // req: LNK-37

@@ -128,7 +128,7 @@ mod tests {
     fn white_can_be_read_on_every_face() {
         for hue in HUES {
             for l in [0.54, 0.46] {
-                assert!(theme::contrast(Color32::WHITE, tone(hue, l)) >= 4.5, "{hue} {l}");
+                assert!(theme::tests::contrast(Color32::WHITE, tone(hue, l)) >= 4.5, "{hue} {l}");
             }
         }
     }
