@@ -23,6 +23,14 @@ pub struct Session {
     pub card: Card,
 }
 
+/// An `Ack` in words.
+#[must_use]
+pub fn words(ack: &v1::Ack) -> String {
+    let result = v1::AckResult::try_from(ack.result).map_or("?", |r| r.as_str_name());
+    let reason = v1::RefusalReason::try_from(ack.reason).map_or("?", |r| r.as_str_name());
+    format!("{result} {reason}")
+}
+
 /// What stands first on every link: proofs, `Hello`, `Pull`, and our card.
 pub async fn introduce(link: &mut Link, person: &Person, kind: u8, now: u64) {
     let hash = link.handshake_hash();

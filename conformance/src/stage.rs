@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
-use crate::cases::letters::words;
 use crate::ctx::{Ctx, unserved};
 use crate::peer::{Ended, Link};
 use crate::people::Person;
-use crate::session::{Letter, expect_card, hello};
+use crate::session::{Letter, expect_card, hello, words};
 use crate::stack::body::{Body, ReceiptEntry};
 use crate::stack::card::Card;
 use crate::stack::crypto::{Rng, public};

@@ -3,7 +3,7 @@
 use crate::ctx::Ctx;
 use crate::peer::Link;
 use crate::people::Person;
-use crate::session::Letter;
+use crate::session::{Letter, words};
 use crate::stack::body::{ReceiptEntry, kind, receipt};
 use crate::stack::card::Card;
 use crate::stack::envelope::Envelope;
@@ -194,7 +194,7 @@ pub async fn numbered(
     link.send(&text.parcel.frame(0)).await;
     let ack = acknowledged(link, &text.parcel).await?;
     check(ack.result == AckResult::Stored as i32, || {
-        format!("number {counter} is not stored: {}", crate::cases::letters::words(&ack))
+        format!("number {counter} is not stored: {}", words(&ack))
     })?;
     Ok(text)
 }

@@ -6,12 +6,11 @@ pub mod asking;
 pub mod moving;
 
 use crate::cases::gossip::came;
-use crate::cases::letters::words;
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::peer::Link;
 use crate::people::Person;
-use crate::session::{Letter, Session, hand_over, introduce};
+use crate::session::{Letter, Session, hand_over, introduce, words};
 use crate::stack::body::{self, kind};
 use crate::stack::card::Card;
 use crate::stack::v1::{self, AckResult, RefusalReason};

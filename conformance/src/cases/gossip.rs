@@ -7,12 +7,12 @@ pub mod origin;
 
 use serde_json::json;
 
-use super::letters::{Answer, good, said, words};
+use super::letters::{Answer, good, said};
 use super::{Script, script};
 use crate::ctx::{Ctx, unserved};
 use crate::peer::Ended;
 use crate::people::Person;
-use crate::session::{Letter, Session, expect_card, hand_over, introduce};
+use crate::session::{Letter, Session, expect_card, hand_over, introduce, words};
 use crate::stack::body::{self, Body, ReceiptEntry, kind};
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS};

@@ -5,7 +5,7 @@ use crate::case::{Row, Running};
 use crate::ctx::{Ctx, unserved};
 use crate::peer::odd_signatures::{NEUTRAL, NEUTRAL_OVER_P, sign_cofactored, sign_neutral_r};
 use crate::people::Person;
-use crate::session::{Letter, Session};
+use crate::session::{Letter, Session, words};
 use crate::stack::body::{self, kind};
 use crate::stack::crypto::{Rng, blake2b_256, blake2b_512, label};
 use crate::stack::envelope::{Envelope, HOUR_MS};
@@ -126,14 +126,6 @@ pub fn said(ack: &v1::Ack) -> Option<Answer> {
         AckResult::Refused => Some(Answer::Refused(RefusalReason::try_from(ack.reason).ok()?)),
         _ => None,
     }
-}
-
-/// An `Ack` in words.
-#[must_use]
-pub fn words(ack: &v1::Ack) -> String {
-    let result = AckResult::try_from(ack.result).map_or("?", |r| r.as_str_name());
-    let reason = RefusalReason::try_from(ack.reason).map_or("?", |r| r.as_str_name());
-    format!("{result} {reason}")
 }
 
 /// Replaces the signed bytes in a plaintext whose signature stays good for them.

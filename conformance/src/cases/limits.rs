@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
-use super::letters::words;
 use super::{Script, script};
 use crate::ctx::Ctx;
 use crate::peer::{Ended, Link};
 use crate::people::Person;
-use crate::session::expect_card;
+use crate::session::{expect_card, words};
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS, key_id};

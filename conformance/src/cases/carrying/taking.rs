@@ -8,6 +8,7 @@ use serde_json::json;
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::people::Person;
+use crate::session::words;
 use crate::stack::crypto::public;
 use crate::stack::envelope::HOUR_MS;
 use crate::stack::frame::Frame;
@@ -96,7 +97,7 @@ async fn quota(ctx: &mut Ctx, size: usize, most: usize) -> Judged {
         return Err(Verdict::Fail(format!("{} envelopes of one giver are stored", most + 1)));
     };
     check(ack.reason == RefusalReason::Quota as i32, || {
-        format!("refused with {} instead of QUOTA", crate::cases::letters::words(&ack))
+        format!("refused with {} instead of QUOTA", words(&ack))
     })?;
     check(held.len() > most / 2, || format!("no more than {} are stored", held.len()))?;
     // The quota is the giver's: somebody else's is stored, and nothing made room for it.

@@ -4,14 +4,13 @@
 use serde_json::{Value, json};
 
 use super::{Visit, is, quota, request};
-use crate::cases::letters::words;
 use crate::cases::{Script, script};
 use crate::control::{Operated, hex};
 use crate::ctx::Ctx;
 use crate::peer::Link;
 use crate::people::{BLOCKED, Person};
 use crate::served::Served;
-use crate::session::{Letter, Session, hand_over};
+use crate::session::{Letter, Session, hand_over, words};
 use crate::stack::body::Body;
 use crate::stack::card::Card;
 use crate::stack::envelope::HOUR_MS;

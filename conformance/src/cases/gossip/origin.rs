@@ -7,7 +7,7 @@ use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::peer::Link;
 use crate::people::Person;
-use crate::session::{expect_card, hello};
+use crate::session::{expect_card, hello, words};
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
@@ -173,12 +173,12 @@ async fn not_opened_again(ctx: &mut Ctx) -> Judged {
     for _ in 0..30 {
         let ack = acknowledged(&mut link, &first.parcel).await?;
         check(ack.result == AckResult::Duplicate as i32, || {
-            format!("a repeated envelope: {}", crate::cases::letters::words(&ack))
+            format!("a repeated envelope: {}", words(&ack))
         })?;
     }
     let ack = acknowledged(&mut link, &next.parcel).await?;
     check(ack.reason == RefusalReason::NotForMe as i32, || {
-        format!("behind 30 duplicates: {}", crate::cases::letters::words(&ack))
+        format!("behind 30 duplicates: {}", words(&ack))
     })?;
     let mut to_ada = arrive(ctx, &ada, &Start::default()).await?;
     confirmed(&mut to_ada, &ada, &first).await.map(drop)

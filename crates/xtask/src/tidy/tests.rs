@@ -347,6 +347,16 @@ fn a_part_imports_none_that_is_built_on_it() {
         "relays",
     );
     one(layers::check, &[("crates/mesh/src/step.rs", up)], "crates/mesh/src/step.rs:2: ", "relays");
+    for (at, up, part) in [
+        ("crates/mesh/src/links.rs", "use crate::{people, relays::Relays};", "relays"),
+        ("crates/mesh/src/links.rs", "use super::relays::Relays;", "relays"),
+        ("crates/mesh/src/links/a.rs", "use super::super::relays;", "relays"),
+        ("crates/cli/src/chat.rs", "use crate::commands::run;", "commands"),
+        ("conformance/src/stage.rs", "use crate::cases::letters;", "cases"),
+    ] {
+        one(layers::check, &[(at, up)], at, part);
+    }
+    clean(layers::check, &[("crates/mesh/src/links/a.rs", "use super::relays;")]);
 }
 
 #[test]
