@@ -195,7 +195,8 @@ fn run_one(root: &Path, command: &str, form: &str) -> Outcome<Done> {
     let words = repo::words(command, find);
     let started = Instant::now();
     let log = tempfile::NamedTempFile::new().map_err(|error| error.to_string())?;
-    let out = || log.reopen().map_err(|error| error.to_string());
+    // Copies share their place in the file, so that neither stream writes over the other.
+    let out = || log.as_file().try_clone().map_err(|error| error.to_string());
     let status = Command::new(&words[0])
         .args(&words[1..])
         .current_dir(root)
@@ -273,6 +274,15 @@ mod tests {
         drawn.sort_unstable();
         all.sort_unstable();
         assert_eq!(drawn, all);
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn what_a_proof_says_on_both_streams_is_kept() {
+        let root = tempfile::tempdir().expect("a folder");
+        fs::write(root.path().join("says"), "echo 7 ms; echo slow >&2; echo 9 ms").expect("a disk");
+        let done = run_one(root.path(), "sh says", "debug").expect("it starts");
+        assert_eq!(done.last, "7 ms\nslow\n9 ms");
     }
 
     #[test]
