@@ -21,7 +21,7 @@ mod options;
 mod sweep;
 
 use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 
 use options::{Mode, Options};
@@ -111,7 +111,7 @@ pub fn main<S: Subject>() -> ExitCode {
 
 /// Runs the work under strace.
 fn record<S: Subject>() -> Result<log::Log, Problem> {
-    let scratch = scratch(S::NAME)?;
+    let scratch = crate::folder_in_memory();
     // The paths in the trace are compared with this one.
     let root = scratch.path().canonicalize().map_err(|e| format!("the folder: {e}"))?;
     let (folder, trace) = (root.join("store"), root.join("trace"));
@@ -131,15 +131,4 @@ fn record<S: Subject>() -> Result<log::Log, Problem> {
     }
     let text = std::fs::read_to_string(&trace).map_err(|e| format!("{}: {e}", trace.display()))?;
     log::parse(&text, &folder)
-}
-
-/// A folder in memory where there is one: thousands of stores are opened, and
-/// what a disk would do is known from the log.
-fn scratch(name: &str) -> Result<tempfile::TempDir, Problem> {
-    let prefix = format!("tortalk-crashes-{name}-");
-    let mut builder = tempfile::Builder::new();
-    builder.prefix(&prefix);
-    let memory = PathBuf::from("/dev/shm");
-    let made = if memory.is_dir() { builder.tempdir_in(memory) } else { builder.tempdir() };
-    made.map_err(|error| format!("no scratch folder: {error}"))
 }

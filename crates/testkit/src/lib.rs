@@ -8,6 +8,7 @@
 //! - [`crash`]: what a store holds after the power went off, at every moment
 //! - [`disk`]: a disk that is full or fails
 //! - [`tor_network`]: a private Tor network of real Tor processes
+//! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`started`]: programs that not every machine has
 //! - [`holds`]: whether some bytes are anywhere in others
 //! - [`hex`]: bytes as lower-case hexadecimal text and back
@@ -17,12 +18,14 @@
 pub mod crash;
 pub mod disk;
 pub mod hex;
+mod memory;
 mod programs;
 mod search;
 mod seeded;
 pub mod tor_network;
 pub mod vectors;
 
+pub use memory::folder_in_memory;
 pub use programs::started;
 pub use search::holds;
 pub use seeded::Seeded;

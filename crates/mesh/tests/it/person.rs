@@ -75,7 +75,7 @@ impl Person {
 
     fn made_at(name: &str, seed: u64, visibility: Visibility, made: u64) -> Self {
         let mut random = Seeded::new(seed);
-        let dir = TempDir::new().expect("a temporary folder");
+        let dir = tortalk_testkit::folder_in_memory();
         let key = ProfileKey::from_bytes(random.bytes());
         let store = Store::create(
             &dir.path().join("store.sqlite"),
@@ -230,7 +230,7 @@ impl Person {
 
     /// What lies on the disk now.
     pub(crate) fn copied(&self) -> TempDir {
-        let copy = TempDir::new().expect("a temporary folder");
+        let copy = tortalk_testkit::folder_in_memory();
         // What was committed is in these two.
         for name in ["store.sqlite", "store.sqlite-wal"] {
             let from = self.dir.path().join(name);
@@ -257,7 +257,7 @@ impl Person {
     /// they were then; no seeds, no history.
     pub(crate) fn reinstall(&mut self, contacts: &[Contact], now: Now) {
         self.starts += 1;
-        let dir = TempDir::new().expect("a temporary folder");
+        let dir = tortalk_testkit::folder_in_memory();
         let entropy = Box::new(Seeded::new(self.seed ^ self.starts << 48 ^ 1 << 47));
         let path = dir.path().join("store.sqlite");
         self.store = Store::create(&path, self.key.clone(), entropy).expect("a new store");

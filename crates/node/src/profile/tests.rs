@@ -32,7 +32,7 @@ fn passphrase(text: &str) -> Passphrase {
 
 /// A folder that does not exist yet, inside one that does.
 fn place() -> (TempDir, PathBuf) {
-    let parent = tempfile::tempdir().expect("a temporary folder");
+    let parent = tortalk_testkit::folder_in_memory();
     let dir = parent.path().join("alice");
     (parent, dir)
 }

@@ -43,7 +43,7 @@ pub(crate) fn sqlite(folder: &TempDir) -> SqliteBackend {
 
 /// Runs a test on an empty store of each kind.
 pub(crate) fn on_each(test: impl Fn(&dyn World)) {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     for (name, world) in [
         ("sqlite", &Of(sqlite(&folder)) as &dyn World),
         ("memory", &Of(MemoryBackend::new(Epoch::from_bytes([1; 16])))),
@@ -352,7 +352,7 @@ fn play(world: &dyn World, seed: u64) -> Vec<Seen> {
 #[test]
 fn all_stores_do_the_same_and_count_what_they_hold() {
     for seed in 0..30 {
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = tortalk_testkit::folder_in_memory();
         let backend = sqlite(&folder);
         let ours = play(&Of(backend.clone()), seed);
         let memory = play(&Of(MemoryBackend::new(Epoch::from_bytes([1; 16]))), seed);
@@ -369,7 +369,7 @@ fn all_stores_do_the_same_and_count_what_they_hold() {
 // req: RLY-69
 #[test]
 fn sqlite_keeps_what_was_committed_and_its_epoch() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     let owner = Owner::new(1);
     let epoch = {
         let backend = sqlite(&folder);

@@ -91,7 +91,7 @@ fn record(folder: &Path) -> Recorded {
 
 /// Opens what a crash has left, and holds it against what was promised.
 fn check(database: &[u8], log: &[u8], least: &Promised, most: &Promised, what: &str) {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     fs::write(folder.path().join(STORE_FILE), database).expect("our own folder");
     fs::write(folder.path().join(format!("{STORE_FILE}-wal")), log).expect("our own folder");
     let backend = SqliteBackend::open(folder.path(), &mut Seeded::new(3))
@@ -134,7 +134,7 @@ fn around(promises: &[Promised], length: usize) -> (&Promised, &Promised) {
 // req: RLY-22, RLY-36, RLY-42
 #[test]
 fn every_prefix_of_the_log_holds_what_was_promised_by_then() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     let Recorded { database, log, promises } = record(folder.path());
     let first = promises[0].log;
     assert!(log.len() > first + 100 * FRAME, "{} bytes", log.len());
@@ -153,7 +153,7 @@ fn every_prefix_of_the_log_holds_what_was_promised_by_then() {
 // req: RLY-22, RLY-36, RLY-42
 #[test]
 fn writes_that_were_not_synced_may_be_missing_torn_or_out_of_order() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     let Recorded { database, log, promises } = record(folder.path());
     let mut seeded = Seeded::new(5);
     for (i, pair) in promises.windows(2).enumerate() {
@@ -179,11 +179,11 @@ fn writes_that_were_not_synced_may_be_missing_torn_or_out_of_order() {
 // req: RLY-22
 #[test]
 fn a_copy_of_the_log_into_the_file_may_end_anywhere() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tortalk_testkit::folder_in_memory();
     let Recorded { database, log, promises } = record(folder.path());
     let last = promises.last().expect("some");
     // The same file after the copy.
-    let copied = tempfile::tempdir().expect("a folder");
+    let copied = tortalk_testkit::folder_in_memory();
     let path = copied.path().join(STORE_FILE);
     fs::write(&path, &database).expect("our own folder");
     fs::write(copied.path().join(format!("{STORE_FILE}-wal")), &log).expect("our own folder");

@@ -279,7 +279,7 @@ impl StateMachineTest for Groups {
     type Reference = Self;
 
     fn init_test(_: &Expected) -> Stores {
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = tortalk_testkit::folder_in_memory();
         let sqlite = open(&folder);
         let epoch = sqlite.reader().expect("a store").epoch().expect("no fault");
         Stores { folder, sqlite, memory: MemoryBackend::new(epoch), epoch }

@@ -204,7 +204,7 @@ impl TestRelay {
 
     pub(crate) async fn with(options: Options) -> Self {
         let folder =
-            options.folder.unwrap_or_else(|| Arc::new(tempfile::tempdir().expect("a folder")));
+            options.folder.unwrap_or_else(|| Arc::new(tortalk_testkit::folder_in_memory()));
         let listener = bind("127.0.0.1:0".parse().expect("an address")).await.expect("a port");
         let port = listener.local_addr().expect("bound");
         let mut doors = Doors { port: Some((listener, options.tls)), ..Doors::default() };

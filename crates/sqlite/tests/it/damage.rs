@@ -9,7 +9,7 @@ const PAGE: usize = 4096;
 
 /// A database of about 40 pages as one file, without a log.
 fn sample() -> Vec<u8> {
-    let dir = tempfile::tempdir().unwrap();
+    let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
     for _ in 0..300 {
@@ -35,7 +35,7 @@ fn work(connection: &Connection) -> rusqlite::Result<()> {
 
 /// What opening and using these bytes gives: `None` when nothing was noticed.
 fn outcome(bytes: &[u8]) -> Option<StoreFault> {
-    let dir = tempfile::tempdir().unwrap();
+    let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     std::fs::write(&path, bytes).unwrap();
     match open(&path, &SCHEMA) {
@@ -90,7 +90,7 @@ fn a_page_of_zeros_or_noise_is_damaged() {
 
 #[test]
 fn the_whole_check_finds_what_the_statements_do_not_touch() {
-    let dir = tempfile::tempdir().unwrap();
+    let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     std::fs::write(&path, sample()).unwrap();
     let connection = open(&path, &SCHEMA).unwrap();
@@ -116,7 +116,7 @@ fn the_whole_check_finds_what_the_statements_do_not_touch() {
 
 #[test]
 fn a_file_over_the_bound_of_the_whole_check_opens_and_is_looked_at() {
-    let dir = tempfile::tempdir().unwrap();
+    let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
     connection.execute("INSERT INTO note (body) VALUES (zeroblob(36000000))", []).unwrap();

@@ -34,7 +34,7 @@ struct Sample {
 
 impl Sample {
     fn new(schema: &Schema) -> Self {
-        let dir = tempfile::tempdir().unwrap();
+        let dir = tortalk_testkit::folder_in_memory();
         let path = dir.path().join("a.sqlite");
         let connection = open(&path, schema).unwrap();
         connection.execute_batch("BEGIN").unwrap();
@@ -151,7 +151,7 @@ fn what_was_written_last_is_read_from_the_log() {
     let connection = open(&path, &SCHEMA).unwrap();
     connection.execute("INSERT INTO note (body) VALUES (x'00')", []).unwrap();
     // As a process leaves it that is killed.
-    let killed = tempfile::tempdir().unwrap();
+    let killed = tortalk_testkit::folder_in_memory();
     for (name, bytes) in snapshot(sample.dir.path()) {
         fs::write(killed.path().join(name), bytes).unwrap();
     }

@@ -173,7 +173,7 @@ fn rows_that_must_be_there_are_missed() {
 
 #[test]
 fn a_file_that_is_no_database_is_refused_in_one_line() {
-    let dir = tempfile::tempdir().expect("a folder");
+    let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("store.sqlite");
     std::fs::write(&path, [b'x'; 8192]).expect("a file");
     let opened = Store::open(&path, key(), entropy()).map(drop);

@@ -32,7 +32,7 @@ pub(crate) struct World {
 
 impl World {
     pub(crate) fn new() -> Self {
-        let dir = tempfile::tempdir().expect("a folder");
+        let dir = tortalk_testkit::folder_in_memory();
         let path = dir.path().join("store.sqlite");
         let store = Store::create(&path, key(), entropy()).expect("a new database");
         Self { dir, store }

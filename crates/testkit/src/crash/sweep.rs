@@ -12,7 +12,8 @@ use super::choice::{Choice, Kind};
 use super::disk::{Disk, Image};
 use super::log::{Entry, Log, Op};
 use super::options::Options;
-use super::{NOTHING, Problem, Subject, scratch};
+use super::{NOTHING, Problem, Subject};
+use crate::folder_in_memory;
 
 /// An image is in memory once for each thread; what is larger is a mistake of the
 /// workload.
@@ -214,7 +215,7 @@ pub(crate) fn run<S: Subject>(log: &Log, options: &Options) -> Result<Summary, P
 
 /// Takes cuts as long as there are some.
 fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result<Summary, Problem> {
-    let scratch = scratch(S::NAME)?;
+    let scratch = folder_in_memory();
     let (mut disk, mut done, mut summary) = (Disk::default(), 0, Summary::default());
     loop {
         let cut = shared.next.fetch_add(1, Ordering::Relaxed);
@@ -282,7 +283,7 @@ fn one<S: Subject>(
     if let Some(folder) = &options.keep {
         lay(&image, folder)?;
     }
-    let found = open::<S>(&image, &scratch(S::NAME)?.path().join("store"))?;
+    let found = open::<S>(&image, &folder_in_memory().path().join("store"))?;
     summary.cuts = 1;
     summary.images = 1;
     summary.opened = 1;
