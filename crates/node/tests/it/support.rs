@@ -78,16 +78,21 @@ impl Person {
         room: Room,
         change: impl FnOnce(&mut NodeOptions),
     ) -> Running {
+        let mut node = self.node(room, change).await;
+        let handle = node.handle();
+        let events = node.events();
+        Running { name: self.name, node, handle, events }
+    }
+
+    /// One whose events nobody has asked for yet.
+    pub(crate) async fn node(&self, room: Room, change: impl FnOnce(&mut NodeOptions)) -> Node {
         let profile = profile::open(&self.dir, None).unwrap();
         let mut settings = profile.settings().clone();
         settings.network.interfaces = Some(vec!["lo".to_owned()]);
         let mut options =
             NodeOptions { settings: Some(settings), groups: room.0, ..NodeOptions::default() };
         change(&mut options);
-        let node = Node::start(profile, options).await.unwrap();
-        let handle = node.handle();
-        let events = handle.events();
-        Running { name: self.name, node, handle, events }
+        Node::start(profile, options).await.unwrap()
     }
 }
 

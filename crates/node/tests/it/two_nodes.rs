@@ -3,7 +3,7 @@
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Visible};
 
-use crate::support::{Person, Room};
+use crate::support::{Person, Room, Running};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn neighbours_find_each_other_by_beacon_and_talk_both_ways() {
@@ -182,7 +182,9 @@ async fn a_card_from_a_file_is_enough_to_write_to_somebody() {
 #[tokio::test(flavor = "multi_thread")]
 async fn who_asks_late_for_a_nodes_events_misses_nobody_who_came_before() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
-    let (mut a, b) = (alice.start_quiet().await, bob.start_quiet().await);
+    let (node, b) = (alice.node(Room::new(), |_| {}).await, bob.start_quiet().await);
+    let handle = node.handle();
+    let mut a = Running { name: alice.name, events: handle.events(), node, handle };
     a.dial(&b).await;
     let identity = b.status().await.identity;
     assert_eq!(a.nearby().await.len(), 1, "the link is up, and nobody listened");
