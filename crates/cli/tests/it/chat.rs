@@ -103,7 +103,7 @@ fn one_that_cannot_start_a_node_says_so_and_keeps_what_is_typed() {
     let home = Home::new();
     let (alice, _bob, mut of_bob) = two(&home);
     std::fs::write(home.path().join("secret"), "correct horse\n").unwrap();
-    alice.run(&["passphrase", "set", "--new-passphrase-file", "secret"]).ok();
+    alice.set_cheap_passphrase("correct horse");
     let run = ["run", "--json", "--passphrase-file", "secret"];
     let mut of_alice = alice.start_with(&run);
     let mut chat = Chat::start(alice.command(&["chat", "Bob"]));
@@ -124,8 +124,7 @@ fn one_that_starts_a_node_reads_the_passphrase_as_any_command_does() {
     // Where the byte-order mark of an editor was taken for a letter.
     let marked = "\u{feff}correct horse\n";
     std::fs::write(home.path().join("secret"), marked).unwrap();
-    let input = format!("\u{feff}{marked}");
-    alice.run_with_input(&["passphrase", "set", "--passphrase-file", "-"], input.as_bytes()).ok();
+    alice.set_cheap_passphrase(marked.trim_end());
     let mut of_alice = alice.start_with(&["run", "--json", "--passphrase-file", "secret"]);
     let mut chat = Chat::start(alice.command(&["chat", "Bob", "--passphrase-file", "secret"]));
     chat.types("by the node of another");
@@ -324,7 +323,7 @@ fn whoever_quits_ends_no_node_that_another_window_cannot_replace() {
     let home = Home::new();
     let (alice, _bob, mut of_bob) = two(&home);
     std::fs::write(home.path().join("secret"), "correct horse\n").unwrap();
-    alice.run(&["passphrase", "set", "--new-passphrase-file", "secret"]).ok();
+    alice.set_cheap_passphrase("correct horse");
     let (mut first, mut child) =
         Terminal::run(alice.command(&["chat", "Bob", "--passphrase-file", "secret"]));
     first.shows("> ");

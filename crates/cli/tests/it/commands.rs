@@ -220,6 +220,9 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     fs::write(home.path().join("one"), "first one\nrest\n").unwrap();
     fs::write(home.path().join("two"), "second\n").unwrap();
     profile.run(&["init", "--passphrase-file", "one"]).ok();
+    assert_eq!(profile.run(&["status"]).code, Some(4));
+    profile.run(&["passphrase", "remove", "--passphrase-file", "one"]).ok();
+    profile.set_cheap_passphrase("first one");
     profile.run(&["--passphrase-file", "one", "status"]).ok();
     profile.run_with_input(&["--passphrase-file", "-", "status"], b"first one\n").ok();
     // Saved by an editor that puts a byte-order mark in front.
@@ -242,8 +245,7 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     assert_eq!(profile.run(&["--passphrase-file", "one", "status"]).code, Some(4));
     profile.run(&["passphrase", "remove", "--passphrase-file", "two"]).ok();
     // Where such a mark was taken for a letter before, the file still opens.
-    let marked = "\u{feff}\u{feff}first one".as_bytes();
-    profile.run_with_input(&["passphrase", "set", "--passphrase-file", "-"], marked).ok();
+    profile.set_cheap_passphrase("\u{feff}first one");
     profile.run(&["--passphrase-file", "marked", "status"]).ok();
     profile.run(&["passphrase", "remove", "--passphrase-file", "marked"]).ok();
     profile.run(&["status"]).ok();

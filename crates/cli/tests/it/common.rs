@@ -13,6 +13,8 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
+use tortalk_node::entropy::OsEntropy;
+use tortalk_node::profile::{self, Argon2Cost, Passphrase};
 
 /// Long enough for a machine with much else to do.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(30);
@@ -94,6 +96,14 @@ impl<'h> Profile<'h> {
 }
 
 impl Profile<'_> {
+    /// Gives it a passphrase that costs next to nothing: one that the program sets takes half a
+    /// second at each opening.
+    pub(crate) fn set_cheap_passphrase(&self, text: &str) {
+        let (profile, new) =
+            (profile::open(&self.dir, None).unwrap(), Passphrase::new(text.into()));
+        profile.set_passphrase(new.as_ref(), Argon2Cost::MIN, &mut OsEntropy).unwrap();
+    }
+
     pub(crate) fn arguments<'a>(&'a self, arguments: &[&'a str]) -> Vec<&'a str> {
         let mut all = vec!["--profile", self.dir.to_str().unwrap()];
         all.extend(arguments);

@@ -211,7 +211,8 @@ fn passphrase() {
     for (name, text) in [("right", "right\n"), ("wrong", "Right\n"), ("empty", "\n")] {
         fs::write(home.path().join(name), text).unwrap();
     }
-    profile.run(&["init", "--passphrase-file", "right"]).ok();
+    profile.run(&["init"]).ok();
+    profile.set_cheap_passphrase("right");
     let rows = [
         (
             "wrong",
