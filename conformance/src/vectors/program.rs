@@ -1,6 +1,6 @@
 //! The vectors against any program that answers on its standard output, so that an
 //! implementer can start before there is a socket. The lines are described in
-//! `conformance/README.md`.
+//! `spec/annex-targets.md`, section 8.
 
 use std::process::Stdio;
 use std::time::Duration;
