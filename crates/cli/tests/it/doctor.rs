@@ -10,7 +10,7 @@ mod certificates;
 mod copies;
 mod firewalls;
 mod here;
-mod lan;
+pub(crate) mod lan;
 mod networks;
 mod people;
 mod relays;

@@ -7,6 +7,7 @@ use std::os::unix::ffi::OsStrExt as _;
 
 use super::Row;
 use crate::common::{Home, Outcome, Profile};
+use crate::doctor::lan::Lan;
 
 fn check_all(profile: &Profile<'_>, rows: &[(&str, &[&str], i32, &str)]) {
     for (what, arguments, code, line) in rows {
@@ -288,10 +289,15 @@ fn a_port_of_somebody_else() {
     for arguments in [&["run"][..], &["send", "Bob", "x"], &["chat", "Bob"]] {
         Row { what: "a set port", arguments, code: 1, line: &line }.check(&profile);
     }
-    // Without a set one, whoever has the usual port does not matter.
-    let _usual = TcpListener::bind((Ipv4Addr::UNSPECIFIED, 45_454));
-    profile.settings("");
-    let mut node = profile.start();
-    assert_ne!(node.port, 45_454);
-    assert_eq!(node.stop(), Some(0));
+}
+
+/// On a host of its own: here the nodes of other tests take that port and let it go.
+#[test]
+fn without_a_set_port_it_does_not_matter_who_has_the_usual_one() {
+    let Some(lan) = Lan::new("the usual port is taken") else { return };
+    let (home, host) = (Home::new(), lan.host(1));
+    let [mut first, mut second] = ["a", "b"].map(|name| host.start(&home.profile(name)));
+    assert_eq!(first.port, 45_454);
+    assert_ne!(second.port, 45_454);
+    assert_eq!((first.stop(), second.stop()), (Some(0), Some(0)));
 }
