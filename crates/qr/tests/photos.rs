@@ -90,6 +90,10 @@ fn photos_of_screens_are_read() {
     read_back("blurred", Shot { blurred: 6.0, ..CLEAR });
     read_back("at night", Shot { noise: 25.0, shade: 0.3, ..CLEAR });
     read_back("striped", Shot { stripes: 0.4, noise: 10.0, turned: 3.0, ..CLEAR });
+}
+
+#[test]
+fn large_photos_of_phones_are_read() {
     let phone = Shot { size: [2400, 1800], scale: 15.0, ..CLEAR };
     let usual = Shot { turned: 12.0, tilted: 0.1, blurred: 8.0, noise: 30.0, ..phone };
     read_back("as phones take it", Shot { shade: 0.5, stripes: 0.3, ..usual });

@@ -4,17 +4,23 @@ use tortalk_sim::{Keep, swarm};
 
 #[test]
 fn a_seed_has_one_trace() {
-    for seed in [1, 4, 22] {
-        let plan = swarm::plan(seed);
-        let first = tortalk_sim::run(&plan, Keep::Whole);
-        let second = tortalk_sim::run(&plan, Keep::Whole);
-        assert_eq!(first.violation, None);
-        assert!(first.lines > 50, "something happens in seed {seed}");
-        assert_eq!(first.trace, second.trace, "seed {seed}");
-        assert_eq!(first.trace_hash, second.trace_hash);
-        let last = tortalk_sim::run(&plan, Keep::Last);
-        assert_eq!(last.trace_hash, first.trace_hash, "keeping a trace changes nothing");
-    }
+    std::thread::scope(|scope| {
+        for seed in [1, 4, 22] {
+            scope.spawn(move || has_one_trace(seed));
+        }
+    });
+}
+
+fn has_one_trace(seed: u64) {
+    let plan = swarm::plan(seed);
+    let first = tortalk_sim::run(&plan, Keep::Whole);
+    let second = tortalk_sim::run(&plan, Keep::Whole);
+    assert_eq!(first.violation, None);
+    assert!(first.lines > 50, "something happens in seed {seed}");
+    assert_eq!(first.trace, second.trace, "seed {seed}");
+    assert_eq!(first.trace_hash, second.trace_hash);
+    let last = tortalk_sim::run(&plan, Keep::Last);
+    assert_eq!(last.trace_hash, first.trace_hash, "keeping a trace changes nothing");
 }
 
 #[test]
