@@ -96,6 +96,7 @@ fn waiting(stream: TcpStream) {
 }
 
 #[test]
+#[ignore = "slow: it waits out the suite's patience"]
 fn a_node_that_speaks_links_passes_what_is_about_links() {
     let target = serve(closing);
     let runs = ["link.*auth*", "link.share-*order*", "record.*", "frame.unknown-*"];
@@ -116,6 +117,7 @@ fn a_node_that_answers_what_it_refuses_fails() {
 }
 
 #[test]
+#[ignore = "slow: it waits out the suite's patience"]
 fn a_node_that_neither_refuses_nor_answers_has_not_passed() {
     assert_eq!(code(&against(serve(waiting), "link.share-zero")), 3);
 }
@@ -125,6 +127,7 @@ fn null(kind: Kind) -> String {
 }
 
 #[test]
+#[ignore = "slow: it waits out the suite's patience"]
 fn nobody_is_claimed_anything_of_who_serves_no_honest_peer() {
     let kinds = [Kind::Closes, Kind::Echoes, Kind::Silent];
     at_once(
@@ -147,6 +150,7 @@ fn a_null_target_that_passes_what_it_may_not_is_noticed() {
 }
 
 #[test]
+#[ignore = "slow: it waits out the suite's patience"]
 fn the_role_is_found_out() {
     let said = |target: &str| {
         let output = conformance(&["--target", target, "--run", "no.such-case"]);

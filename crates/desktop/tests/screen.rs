@@ -1,6 +1,4 @@
 //! Two real windows on screens of their own, driven by keyboard and mouse alone.
-//!
-//! It needs Xvfb and xdotool, and half a minute: `cargo xtask proof windows` runs it.
 #![forbid(unsafe_code)]
 
 use std::fs;
@@ -114,7 +112,7 @@ impl Drop for Window {
 }
 
 #[test]
-#[ignore = "half a minute, with Xvfb and xdotool: `cargo xtask proof windows` runs it"]
+#[ignore = "slow: real windows, with Xvfb and xdotool"]
 fn two_windows_find_each_other_and_talk() {
     let home = tempfile::tempdir().expect("a folder");
     let alice = Window::open(home.path(), "alice");

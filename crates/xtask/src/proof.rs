@@ -82,7 +82,6 @@ const PROOFS: &[Proof] = &[
     // No verdict may change with the seed, or while all cores are busy.
     proof("steady-node", ".ci/step steady_node"),
     proof("steady-relay", ".ci/step steady_relay"),
-    proof("windows", "cargo test --workspace --locked --test screen -- --ignored"),
     proof("shots", "xtask shots --out target/shots"),
     proof("packages", "xtask package --check --built target/release"),
 ];

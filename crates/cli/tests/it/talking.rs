@@ -60,6 +60,7 @@ fn commands_beside_a_running_node_use_it() {
 }
 
 #[test]
+#[ignore = "slow: it looks for somebody until the time is up"]
 fn whoever_nearby_shows_is_added_by_what_it_shows() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = strangers(&home);

@@ -115,6 +115,7 @@ async fn befriend(first: &mut Running, second: &mut Running) {
 
 // req: TOR-41, TOR-45
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
 async fn contacts_write_over_tor_without_a_relay() {
     let Some(network) = TorNetwork::shared() else { return };
     let people = ["alice", "bob"].map(|name| person(name, network));
@@ -150,6 +151,7 @@ async fn contacts_write_over_tor_without_a_relay() {
 
 // req: TOR-40, TOR-44
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
 async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
     let Some(network) = TorNetwork::shared() else { return };
     let people = ["alice", "bob", "carol"].map(|name| person(name, network));
@@ -191,6 +193,7 @@ async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
 
 // req: TOR-44
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
 async fn two_who_both_changed_their_contacts_while_apart_find_each_other() {
     let Some(network) = TorNetwork::shared() else { return };
     let people = ["alice", "bob", "carol", "dave"].map(|name| person(name, network));

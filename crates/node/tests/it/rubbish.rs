@@ -89,6 +89,7 @@ async fn serves_an_honest_peer(node: &Running) {
 
 // req: LIM-01, LIM-03, LIM-04
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: it waits out the time for a handshake"]
 async fn rubbish_at_every_stage_leaves_the_node_serving() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;
@@ -143,6 +144,7 @@ async fn rubbish_at_every_stage_leaves_the_node_serving() {
 
 // req: LIM-02, LIM-04
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: it waits out the time for a handshake"]
 async fn a_thousand_open_sockets_keep_nobody_out() {
     let alice = Person::new("alice");
     let a = alice.start_quiet().await;

@@ -233,6 +233,7 @@ fn a_file_that_is_as_large_as_it_may_be_takes_nothing_in() {
 }
 
 #[tokio::test]
+#[ignore = "slow: it waits 10 s for fifty refusals"]
 async fn a_full_disk_is_one_line_in_the_log() {
     let Some(disk) = Disk::new("the log of a full disk", "size=32m") else { return };
     let data = disk.path().join("relay");

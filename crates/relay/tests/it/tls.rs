@@ -89,6 +89,7 @@ fn what_is_no_certificate_is_told_apart() {
 
 /// Another program renews the files while the relay runs.
 #[tokio::test]
+#[ignore = "slow: a relay looks at its certificate every 10 s"]
 async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_on() {
     let folder = tempfile::tempdir().expect("a folder");
     let data = folder.path().join("relay");

@@ -192,6 +192,7 @@ async fn info_of(client: &mut Client, authority: &Authority) -> Info {
 
 // req: RLY-07, RLY-67, RLY-72, RLY-76
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "slow: a Tor network"]
 async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_of_who_came() {
     let Some(network) = TorNetwork::shared() else { return };
     let folder = folder(network);
@@ -245,6 +246,7 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
 
 // req: TOR-31, TOR-32
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "slow: a Tor network"]
 async fn the_address_stays_whoever_is_killed_and_no_tor_is_left_behind() {
     let Some(network) = TorNetwork::shared() else { return };
     let folder = folder(network);

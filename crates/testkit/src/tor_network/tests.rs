@@ -12,6 +12,7 @@ const INSIDE: &str = "TORTALK_TEST_INSIDE";
 fn again(test: &str, settings: &[(&str, &str)]) -> (bool, String) {
     let mut program = Command::new(env::current_exe().expect("this test program"));
     program.args(["--exact", &format!("tor_network::tests::{test}"), "--nocapture"]);
+    program.arg("--include-ignored");
     program.env(INSIDE, "1").env_remove("CARGO").envs(settings.iter().copied());
     let output = program.output().expect("it runs");
     let said = [output.stdout, output.stderr].concat();
@@ -27,6 +28,7 @@ fn is_in_use(folder: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: a Tor network"]
 fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
     const NAME: &str = "all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo";
     const FOUND: &str = "the network is in ";

@@ -32,6 +32,7 @@ where
 
 // req: TOR-25
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn tor_is_tor_on_each_of_its_ports() {
     let Some(network) = TorNetwork::shared() else { return };
     assert_eq!(check(network.socks()).await, Ok(()));

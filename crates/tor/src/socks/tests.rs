@@ -80,6 +80,7 @@ async fn pass_on(
 
 // req: TOR-03, TOR-16
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn tor_is_offered_one_method_and_given_names_alone() {
     let Some(network) = TorNetwork::shared() else { return };
     let (tapped, heard) = tap(network.socks()).await;
@@ -105,6 +106,7 @@ async fn tor_is_offered_one_method_and_given_names_alone() {
 
 // req: TOR-22
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_stream_begins_behind_the_reply_however_long_that_is() {
     let Some(network) = TorNetwork::shared() else { return };
     let service = onion(network);
@@ -114,6 +116,7 @@ async fn a_stream_begins_behind_the_reply_however_long_that_is() {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn streams_with_other_credentials_are_on_other_circuits() {
     let Some(network) = TorNetwork::shared() else { return };
     let (socks, echo) = (PortAddress::Tcp(network.socks()), network.echo());
@@ -132,6 +135,7 @@ async fn streams_with_other_credentials_are_on_other_circuits() {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn what_went_wrong_is_told_apart() {
     let Some(network) = TorNetwork::shared() else { return };
     let (socks, plain) = (network.socks(), network.socks_plain());

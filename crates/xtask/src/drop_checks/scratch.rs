@@ -118,7 +118,7 @@ impl Scratch {
         let mut child = Command::new(program)
             .env("CARGO_MANIFEST_DIR", &folder)
             .current_dir(&folder)
-            .arg("--exact")
+            .args(["--exact", "--include-ignored"])
             .args(names)
             .stdin(Stdio::null())
             .stdout(log.try_clone().map_err(trouble)?)

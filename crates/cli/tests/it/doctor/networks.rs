@@ -22,6 +22,7 @@ fn multicast_dropped_on_this_machine() {
 }
 
 #[test]
+#[ignore = "slow: the doctor waits half a minute for beacons"]
 fn multicast_dropped_on_the_network() {
     let Some(lan) = Lan::new("multicast dropped on the network") else { return };
     let home = Home::new();

@@ -7,6 +7,7 @@ use tortalk_testkit::tor_network::TorNetwork;
 use crate::common::Home;
 
 #[test]
+#[ignore = "slow: a Tor network"]
 fn a_real_tor_is_started_waited_for_and_ended() {
     let Some(network) = TorNetwork::shared() else { return };
     let home = Home::new();

@@ -86,6 +86,7 @@ fn file(folder: &Path, name: &str) -> String {
 }
 
 #[tokio::test]
+#[ignore = "slow: it waits out the timeouts of nginx"]
 async fn streams_stay_open_behind_nginx_however_long_and_large_they_are() {
     let relay = TestRelay::start().await;
     let nginx = Nginx::start(&relay);

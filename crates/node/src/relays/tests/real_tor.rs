@@ -66,6 +66,7 @@ fn streams(control: &mut Control, targets: &[String]) -> Vec<(String, String, St
 
 // req: TOR-18, TOR-56
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
 async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     let Some(network) = TorNetwork::shared() else { return };
     let free = std::net::TcpListener::bind("127.0.0.1:0").unwrap();

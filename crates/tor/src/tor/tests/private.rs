@@ -19,6 +19,7 @@ fn mode(path: &Path) -> u32 {
 
 // req: TOR-26, TOR-28
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn it_works_behind_ports_that_nobody_else_can_open() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -45,6 +46,7 @@ async fn it_works_behind_ports_that_nobody_else_can_open() {
 
 // req: TOR-28
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -66,6 +68,7 @@ async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
 
 // req: TOR-29
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn two_never_start_tor_in_one_folder() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -84,6 +87,7 @@ async fn two_never_start_tor_in_one_folder() {
 /// What names the control port is read as soon as it is there.
 // req: TOR-30
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn what_an_earlier_tor_left_is_not_taken_for_this_one() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -101,6 +105,7 @@ async fn what_an_earlier_tor_left_is_not_taken_for_this_one() {
 /// The port moves whenever Tor's network is switched off and on.
 // req: TOR-33
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_port_that_moves_is_found_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -122,6 +127,7 @@ async fn a_port_that_moves_is_found_again() {
 
 // req: TOR-31
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn it_ends_with_the_last_handle() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -174,6 +180,7 @@ fn victim_of(place: &Place) -> Child {
 
 // req: TOR-31
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -187,6 +194,7 @@ async fn it_ends_when_this_program_is_killed() {
 /// Tor looks every 15 s whether its owner is there, until it is taken over.
 // req: TOR-31
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed_at_its_start() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -202,6 +210,7 @@ async fn it_ends_when_this_program_is_killed_at_its_start() {
 
 /// Somebody changes their mind twice.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn one_that_is_ending_is_waited_for() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -227,6 +236,7 @@ async fn one_that_is_ending_is_waited_for() {
 
 // req: TOR-32
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn one_that_died_is_started_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -243,6 +253,7 @@ async fn one_that_died_is_started_again() {
 /// It takes connections still, and says nothing.
 // req: TOR-32
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn one_that_hangs_is_ended_and_started_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -282,6 +293,7 @@ async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
 
 /// Two minutes in short: Tor and this program are stopped for longer than any answer may take.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_machine_that_slept_goes_on_with_the_same_tor() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);

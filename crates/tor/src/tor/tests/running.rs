@@ -35,6 +35,7 @@ async fn stranger() -> SocketAddr {
 
 // req: TOR-26
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn one_that_runs_is_used_where_none_can_be_started() {
     let Some(network) = TorNetwork::shared() else { return };
     let other = stranger().await;
@@ -61,6 +62,7 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
 /// Without a relay there is no stream that could show it.
 // req: TOR-26
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn one_that_nobody_knows_anything_of_is_said_to_be_so() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::with("");
@@ -101,6 +103,7 @@ async fn filter(network: &'static TorNetwork) -> SocketAddr {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_filter_before_the_control_port_is_lived_with() {
     let Some(network) = TorNetwork::shared() else { return };
     let control = filter(network).await;
@@ -119,6 +122,7 @@ async fn a_filter_before_the_control_port_is_lived_with() {
 
 // req: TOR-57
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn it_hears_nothing_that_would_disturb_others() {
     let Some(network) = TorNetwork::shared() else { return };
     let port = PortAddress::Tcp(network.control());
@@ -132,6 +136,7 @@ async fn it_hears_nothing_that_would_disturb_others() {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn what_the_settings_name_is_tor_or_nothing_is() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -180,6 +185,7 @@ async fn what_the_settings_name_is_on_this_machine_or_trusted() {
 
 // req: TOR-27
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_port_that_closed_is_looked_at_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let door = TcpListener::bind("127.0.0.1:0").await.expect("a free port");

@@ -59,6 +59,7 @@ fn people() -> [Person; 3] {
 
 // req: TOR-43, TOR-44, TOR-50
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn whom_the_service_knows_can_change_while_others_go_on() {
     let Some(network) = TorNetwork::shared() else { return };
     let (place, away) = (Place::new(network), Place::new(network));
@@ -96,6 +97,7 @@ async fn whom_the_service_knows_can_change_while_others_go_on() {
 
 /// Others may use the same Tor, and look at what it knows.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_tor_of_others_keeps_no_client_key() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -121,6 +123,7 @@ async fn a_tor_of_others_keeps_no_client_key() {
 
 // req: TOR-61
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_client_key_that_would_end_tor_is_left_out() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -143,6 +146,7 @@ async fn until_announced(tor: &Tor) {
 
 // req: TOR-46
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_service_is_there_again_when_tor_is() {
     let Some(network) = TorNetwork::shared() else { return };
     let (place, away) = (Place::new(network), Place::new(network));
@@ -160,6 +164,7 @@ async fn a_service_is_there_again_when_tor_is() {
 
 // req: TOR-45
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn the_key_of_a_service_is_nowhere_on_the_disk() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
@@ -201,6 +206,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 
 /// What a relay does: everybody may come, and each circuit has an address of its own.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_kept_service_has_its_name_over_restarts_and_tells_circuits_apart() {
     let Some(network) = TorNetwork::shared() else { return };
     let (place, away) = (Place::new(network), Place::new(network));

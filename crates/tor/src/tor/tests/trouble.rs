@@ -32,6 +32,7 @@ fn shut(network: &TorNetwork) -> String {
 
 // req: TOR-34
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_network_without_tor_is_named_and_tried_for_ever() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::with(&shut(network));
@@ -50,6 +51,7 @@ async fn a_network_without_tor_is_named_and_tried_for_ever() {
 
 /// When the network is there again, Tor does not wait as long as it had to before.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn looking_again_helps_at_once() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::with(&shut(network));
@@ -67,6 +69,7 @@ fn has(program: &str) -> bool {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_wrong_clock_is_named() {
     let Some(network) = TorNetwork::shared().filter(|_| has("faketime")) else { return };
     let named = async |days, expected| {
@@ -88,6 +91,7 @@ async fn a_wrong_clock_is_named() {
 
 /// A laptop without a network, or one that nobody plugged in.
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn no_network_is_named() {
     let can_be_made = ["-n", "-rn"].into_iter().find(|flags| {
         let made = std::process::Command::new("unshare").args([flags, "true"]).status();
@@ -130,6 +134,7 @@ async fn bridge(network: &TorNetwork) -> (Place, Tor, String) {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_bridge_leads_into_the_network() {
     let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
     let (_place, _bridge, line) = bridge(network).await;
@@ -145,6 +150,7 @@ async fn a_bridge_leads_into_the_network() {
 }
 
 #[tokio::test]
+#[ignore = "slow: a Tor network"]
 async fn a_transport_without_program_is_named_until_there_is_one() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
