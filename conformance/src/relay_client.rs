@@ -1,8 +1,10 @@
 //! Plays owners and depositors towards a relay (`spec/relay.md`).
 
 use std::collections::BTreeMap;
+use std::iter::Cycle;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::ops::Range;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -30,14 +32,16 @@ pub fn unpaced() {
 
 /// Addresses of loopback from which the suite calls in turn, so that it need not wait for the
 /// rate of one (RLY-61). Attackers have others.
-const SOURCES: std::ops::Range<u8> = 20..26;
+const SOURCES: Range<u8> = 20..26;
 
 /// Where the next client calls from; any address where the target is not on loopback, or
 /// the system has but one there.
 fn next_source(target: SocketAddr) -> Option<IpAddr> {
-    static NEXT: AtomicUsize = AtomicUsize::new(0);
-    let at = NEXT.fetch_add(1, Ordering::Relaxed) % SOURCES.len();
-    let source = IpAddr::V4(Ipv4Addr::new(127, 0, 0, SOURCES.start + at as u8));
+    // For each target by itself: a case counts on its next client having another address.
+    static NEXT: Mutex<BTreeMap<SocketAddr, Cycle<Range<u8>>>> = Mutex::new(BTreeMap::new());
+    let mut next = NEXT.lock().unwrap_or_else(PoisonError::into_inner);
+    let host = next.entry(target).or_insert_with(|| SOURCES.cycle()).next()?;
+    let source = IpAddr::V4(Ipv4Addr::new(127, 0, 0, host));
     let usable = target.ip() == Ipv4Addr::LOCALHOST && UdpSocket::bind((source, 0)).is_ok();
     usable.then_some(source)
 }
@@ -472,4 +476,19 @@ pub fn verified_ids(
     verify_receipt(relay_key, list.time, list.store_until, &ids, signature)
         .map_err(|refused| format!("RLY-02: {refused}"))?;
     Ok(ids.chunks(32).map(<[u8]>::to_vec).collect())
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clients_of_one_target_have_other_addresses_whatever_is_tested_beside_it() {
+        let [ours, beside] = [1, 2].map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
+        let first = next_source(ours);
+        for _ in 1..SOURCES.len() {
+            next_source(beside);
+        }
+        assert_ne!(next_source(ours), first);
+    }
 }
