@@ -93,7 +93,7 @@ fn say(line: &str) -> Result<(), Problem> {
 pub fn main<S: Subject>() -> ExitCode {
     let outcome = Options::parse(std::env::args().skip(1)).and_then(|mode| match mode {
         Mode::Work(folder) => S::work(&folder, &mut Diary { commits: 0 }).map(|()| true),
-        Mode::Sweep(options) => record::<S>().and_then(|log| {
+        Mode::Sweep(options) => record().and_then(|log| {
             let summary = sweep::run::<S>(&log, &options)?;
             println!("{summary}");
             Ok(summary.holds())
@@ -110,7 +110,7 @@ pub fn main<S: Subject>() -> ExitCode {
 }
 
 /// Runs the work under strace.
-fn record<S: Subject>() -> Result<log::Log, Problem> {
+fn record() -> Result<log::Log, Problem> {
     let scratch = crate::folder_in_memory();
     // The paths in the trace are compared with this one.
     let root = scratch.path().canonicalize().map_err(|e| format!("the folder: {e}"))?;
