@@ -245,7 +245,8 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     assert_eq!(profile.run(&["--passphrase-file", "one", "status"]).code, Some(4));
     profile.run(&["passphrase", "remove", "--passphrase-file", "two"]).ok();
     // Where such a mark was taken for a letter before, the file still opens.
-    profile.set_cheap_passphrase("\u{feff}first one");
+    let marked = "\u{feff}\u{feff}first one".as_bytes();
+    profile.run_with_input(&["passphrase", "set", "--passphrase-file", "-"], marked).ok();
     profile.run(&["--passphrase-file", "marked", "status"]).ok();
     profile.run(&["passphrase", "remove", "--passphrase-file", "marked"]).ok();
     profile.run(&["status"]).ok();

@@ -46,7 +46,7 @@ fn a_profile_with_a_passphrase() {
     for (name, text) in [("right", "a good passphrase"), ("wrong", "another one")] {
         fs::write(home.path().join(name), text).unwrap();
     }
-    profile.set_cheap_passphrase("a good passphrase");
+    profile.run(&["passphrase", "set", "--new-passphrase-file", "right"]).ok();
     let looks = profile.run(&["doctor"]);
     let line = "what was looked at looks right, but not the profile, which has a passphrase: give \
                 it with --passphrase-file";
