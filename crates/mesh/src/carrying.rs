@@ -8,10 +8,8 @@
 //! - `offering`: `Have` and the answer to `Want`: the giver's side
 //! - `wanting`: the answer to `Have`: the taker's side
 //! - `taking`: what is stored for others, and what is refused
-//! - `direct_first`: when an envelope may go round at all
 //! - `purging`: forgetting what has arrived
 
-mod direct_first;
 mod offering;
 mod purging;
 mod taking;
@@ -33,7 +31,6 @@ use crate::read::{Carried, Read};
 use crate::step::Step;
 use crate::write::Write;
 
-use direct_first::DirectFirst;
 pub(crate) use taking::Beside;
 use wanting::Wants;
 
@@ -53,7 +50,6 @@ pub(crate) struct Carrying {
     /// is settled.
     to_serve: BTreeSet<EnvelopeId>,
     wants: Wants,
-    direct_first: DirectFirst,
 }
 
 /// What one link has to do with carrying.
@@ -190,15 +186,36 @@ impl Carrying {
     pub(crate) fn load<R: Read>(store: &R) -> Result<Self, R::Error> {
         Ok(Self { room: Room::of(store.carried()?), ..Self::default() })
     }
-}
 
-impl Mesh {
     /// What has expired is about to be forgotten; how much room that makes is
     /// known when it is applied.
     pub(crate) fn note_expiry(&mut self) {
-        self.carrying.room.stale = true;
+        self.room.stale = true;
     }
 
+    /// Somebody may be given envelopes from now on who was not before.
+    pub(crate) fn look_for_offers_again(&mut self) {
+        for spread in self.on.values_mut() {
+            spread.backlog = true;
+            let wanted = spread.offered.iter().filter(|(_, offer)| **offer == Offer::Wanted);
+            self.to_serve.extend(wanted.map(|(id, _)| *id));
+        }
+    }
+
+    /// A link is up, on which nothing was offered yet.
+    pub(crate) fn begin_carrying_on(&mut self, link: LinkId) {
+        self.on.insert(link, Spread::new());
+    }
+
+    /// Its peer takes envelopes from now on, and may be told what it missed.
+    pub(crate) fn look_for_offers_on(&mut self, link: LinkId) {
+        if let Some(spread) = self.on.get_mut(&link) {
+            (spread.backlog, spread.owes) = (true, true);
+        }
+    }
+}
+
+impl Mesh {
     /// Does what is done once for many inputs. Before what is made in this very
     /// batch, because that is not in the store yet.
     pub(crate) fn look_for_offers<R: Read>(
@@ -223,17 +240,8 @@ impl Mesh {
         step.write(Write::DropEnvelope(id));
         self.relays.forget_envelope(&id);
         self.carrying.to_serve.remove(&id);
-        self.carrying.direct_first.forget(&id);
+        self.links.forget_envelope(&id);
         self.carrying.on.values_mut().for_each(|spread| spread.forget(&id));
-    }
-
-    /// Somebody may be given envelopes from now on who was not before.
-    pub(crate) fn look_for_offers_again(&mut self) {
-        for spread in self.carrying.on.values_mut() {
-            spread.backlog = true;
-            let wanted = spread.offered.iter().filter(|(_, offer)| **offer == Offer::Wanted);
-            self.carrying.to_serve.extend(wanted.map(|(id, _)| *id));
-        }
     }
 
     /// A timer of carrying has run out, perhaps.
@@ -245,7 +253,9 @@ impl Mesh {
                 self.carrying.to_serve.append(&mut spread.stalled);
             }
         }
-        self.wake_direct_first(now);
+        if self.links.wake_direct_first(now) {
+            self.carrying.look_for_offers_again();
+        }
         self.give_up_wants(step);
     }
 
@@ -253,24 +263,12 @@ impl Mesh {
     pub(crate) fn carrying_deadline(&self) -> MonoMillis {
         let links = self.links.values().filter_map(|link| {
             let spread = self.carrying.on.get(&link.id)?;
-            let ready = link.takes_envelopes() && self.is_accepted(&link.peer.identity);
+            let ready = link.takes_envelopes() && self.people.is_accepted(&link.peer.identity);
             let bundle = (ready && spread.has_bundle()).then_some(spread.bundle_at);
             [bundle, spread.retry_at].into_iter().flatten().min()
         });
-        let timers = [self.direct_first_deadline(), self.carrying.wants.deadline()];
+        let timers = [self.links.direct_first_deadline(), self.carrying.wants.deadline()];
         links.chain(timers.into_iter().flatten()).min().unwrap_or(MonoMillis(u64::MAX))
-    }
-
-    /// A link is up, on which nothing was offered yet.
-    pub(crate) fn begin_carrying_on(&mut self, link: LinkId) {
-        self.carrying.on.insert(link, Spread::new());
-    }
-
-    /// Its peer takes envelopes from now on, and may be told what it missed.
-    pub(crate) fn look_for_offers_on(&mut self, link: LinkId) {
-        if let Some(spread) = self.carrying.on.get_mut(&link) {
-            (spread.backlog, spread.owes) = (true, true);
-        }
     }
 
     /// Whether envelopes may be handed over on a link at all.

@@ -6,11 +6,7 @@
 
 use core::time::Duration;
 
-use tortalk_model::{IdentityKey, MonoMillis, Now, UnixMillis};
-
-use crate::mesh::Mesh;
-use crate::read::Read;
-use crate::step::Step;
+use tortalk_model::{MonoMillis, Now, UnixMillis};
 
 /// The wall clock was set when it moved this much more, or less, than time did.
 const SET_BY_MS: u64 = 60_000;
@@ -29,12 +25,12 @@ pub(crate) struct OwnClock {
 
 impl OwnClock {
     /// Whether the computer was asleep until now.
-    fn has_woken(&mut self, now: MonoMillis) -> bool {
+    pub(crate) fn has_woken(&mut self, now: MonoMillis) -> bool {
         self.last_look.replace(now).is_some_and(|last| now.since(last) >= ASLEEP_FOR)
     }
 
     /// Looks at the clock; by how many milliseconds it was set, if it was.
-    fn look(&mut self, now: Now) -> Option<i64> {
+    pub(crate) fn look(&mut self, now: Now) -> Option<i64> {
         let since = *self.since.get_or_insert(now);
         let passed = i64::try_from(now.mono.since(since.mono).as_millis()).unwrap_or(i64::MAX);
         let set_by = offset_ms(now.wall, since.wall).saturating_sub(passed);
@@ -68,58 +64,6 @@ impl PeerClock {
 /// Whether this time has gone by; by a clock that was set back it has.
 pub(crate) fn has_passed(since: UnixMillis, time: Duration, now: UnixMillis) -> bool {
     now >= since.saturating_add(time) || now < since
-}
-
-impl Mesh {
-    /// Notices when our wall clock was set, and when the computer has woken.
-    pub(crate) fn notice_clock<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
-        if self.clock.has_woken(step.now.mono) {
-            self.address_up(step);
-        }
-        let Some(set_by) = self.clock.look(step.now) else { return Ok(()) };
-        // What is known of the clocks of others was reckoned by the one that is gone. A
-        // jump forward may be a sleep in which no clock of ours ran, and says nothing.
-        for known in self.people.all_mut() {
-            let offset_ms = known.clock_offset_ms.filter(|_| set_by < 0);
-            known.clock_offset_ms = offset_ms.map(|offset| offset.saturating_sub(set_by));
-        }
-        self.consider_everybody();
-        if set_by < 0 {
-            return self.bring_tries_forward(step);
-        }
-        Ok(())
-    }
-
-    /// The moment in a contact's clock, as far as it is known (GSP-22): while we
-    /// are linked its hello goes on by a clock that nobody sets; later by ours.
-    /// Otherwise it is what all who are connected say.
-    pub(crate) fn their_now(&self, contact: &IdentityKey, now: Now) -> UnixMillis {
-        // req: GSP-38
-        if let Some(clock) = self.clock_of_linked(contact) {
-            return clock.now(now);
-        }
-        let offset = self.people.get(contact).and_then(|known| known.clock_offset_ms);
-        let offset = offset.unwrap_or_else(|| self.median_offset_ms(now));
-        UnixMillis(now.wall.0.saturating_add_signed(offset))
-    }
-
-    /// The contact's clock minus ours, in milliseconds.
-    pub(crate) fn their_offset_ms(&self, contact: &IdentityKey, now: Now) -> i64 {
-        offset_ms(self.their_now(contact, now), now.wall)
-    }
-
-    /// Keeps what a linked contact's clock says for when the link is gone.
-    pub(crate) fn note_peer_clock(&mut self, contact: &IdentityKey, now: Now) {
-        let Some(clock) = self.clock_of_linked(contact) else { return };
-        if let Some(known) = self.people.get_mut(contact) {
-            known.clock_offset_ms = Some(offset_ms(clock.now(now), now.wall));
-        }
-    }
-
-    pub(crate) fn clock_of_linked(&self, contact: &IdentityKey) -> Option<PeerClock> {
-        let links = self.links.values().filter(|link| link.peer.identity == *contact);
-        links.filter_map(|link| link.clock).max_by_key(|clock| clock.at)
-    }
 }
 
 /// `theirs` minus `ours`, in milliseconds.

@@ -17,16 +17,18 @@
 //! everything that was made ready is thrown away together with the machine,
 //! which is built anew from the store.
 //!
-//! Whatever happens goes through [`Mesh`], which joins five parts. Each has its state to itself,
-//! and imports only those before it:
+//! Whatever happens goes through [`Mesh`], which joins these parts. Each has its state to itself,
+//! and imports and calls only those before it; what a later one has to know is returned to it.
 //!
 //! | part | its state | what it does |
 //! |---|---|---|
-//! | `people` | contacts, requests, our own cards | who may talk to us and what we tell them |
+//! | `people` | contacts, requests, our own cards | says who may talk to us |
 //! | `links` | who is connected, whom to dial | lets peers in and hands envelopes over |
+//! | `relays` | what lies and waits there | leaves, fetches, and reads cards |
 //! | `carrying` | what is held for others | passes it on, and copies of ours |
 //! | `messages` | what waits for its time or a receipt | a message's life |
-//! | `relays` | what lies and waits there | leaves, fetches, and reads cards |
+//! | `relations` | who is owed our card, other copies of us | asks, accepts, blocks, signs our cards |
+//! | `incoming` | none | takes in what links and relays bring |
 //!
 //! Below them stand the four sides of the machine ([`input`], [`ready`], [`mod@write`], [`read`],
 //! with [`relay`] for what passes to and from relays), one input being dealt with (`step`), by
@@ -38,6 +40,7 @@ mod budget;
 mod carrying;
 mod clocks;
 pub mod delivery;
+mod incoming;
 pub mod input;
 pub mod keyring;
 mod links;
@@ -47,6 +50,7 @@ mod people;
 pub mod read;
 pub mod ready;
 mod records;
+mod relations;
 pub mod relay;
 mod relays;
 mod step;

@@ -1,30 +1,28 @@
-//! Who is connected: links that come and go, hello, mailbox proofs; which of them are let in
-//! (`admission`), who is found and dialled (`discovery`, `hints`, `onions`), and what is handed to
-//! them (`handover`).
+//! Who is connected: links that come and go; which of them are let in (`admission`), what their
+//! ends say of themselves (`greeting`, `shown`), who is found and dialled (`discovery`, `hints`,
+//! `onions`), and what is handed to them (`handover`, `direct_first`).
 
 mod admission;
+mod direct_first;
 pub(crate) mod discovery;
+mod greeting;
 pub(crate) mod handover;
 pub(crate) mod hints;
 pub(crate) mod onions;
+mod shown;
 
-use core::num::NonZeroU16;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_keys::card::{Card, CardKind};
+use tortalk_keys::card::Card;
 use tortalk_keys::link_auth::Role;
-use tortalk_keys::mailbox_proof;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_model::entropy::Entropy;
-use tortalk_model::limits::{
-    MAILBOX_PROOFS_MAX, RETIRED_MAILBOXES_PROVED_MAX, STRANGER_OPENS_PER_S, UNACKED_ENVELOPES_MAX,
-};
+use tortalk_model::limits::{STRANGER_OPENS_PER_S, UNACKED_ENVELOPES_MAX};
 use tortalk_model::{EnvelopeId, IdentityKey, InstanceId, MailboxKey, MonoMillis, Now, StoreId};
-use tortalk_wire::{FeatureBytes, Frame, Hello, MailboxProof, Mailboxes};
+use tortalk_wire::Frame;
 
 use crate::budget::Budget;
-use crate::clocks::{PeerClock, offset_ms};
-use crate::delivery::Cause;
+use crate::clocks::PeerClock;
 use crate::input::{LinkId, PeerAuth, Way};
 use crate::links::admission::{ACK_PATIENCE, RETIRE_MAX};
 use crate::links::handover::Unacked;
@@ -32,7 +30,7 @@ use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::{Event, LinkAction};
 use crate::step::Step;
-use crate::write::Write;
+use direct_first::DirectFirst;
 use discovery::{Beacons, Dials, Instances};
 use hints::Acquainted;
 use onions::Onions;
@@ -45,6 +43,7 @@ pub(crate) struct Links {
     instances: Instances,
     acquainted: Acquainted,
     onions: Onions,
+    direct_first: DirectFirst,
 }
 
 impl Links {
@@ -56,6 +55,7 @@ impl Links {
             instances: Instances::begin(own),
             acquainted: Acquainted::default(),
             onions,
+            direct_first: DirectFirst::default(),
         }
     }
 
@@ -108,12 +108,16 @@ impl Links {
     pub(crate) const fn own_onion(&self) -> Option<&OnionAddress> {
         self.onions.own.as_ref()
     }
-}
 
-/// Envelopes that we let a peer hand over before we acknowledge any.
-const WINDOW: NonZeroU16 = NonZeroU16::new(UNACKED_ENVELOPES_MAX as u16).expect("256 is not zero");
-/// A clock that differs by more than this is shown to the user.
-const CLOCK_DIFFERENCE_SHOWN_MS: u64 = 3_600_000;
+    pub(crate) fn wake(&mut self, now: MonoMillis) {
+        for link in self.values_mut() {
+            if link.retry_at.is_some_and(|at| now >= at) {
+                link.retry_at = None;
+                link.backlog = true;
+            }
+        }
+    }
+}
 
 /// What a link is still for.
 #[derive(Clone, Copy)]
@@ -232,7 +236,7 @@ impl Link {
         !matches!(self.duty, Duty::Full)
     }
 
-    pub(crate) const fn is_over_tor(&self) -> bool {
+    const fn is_over_tor(&self) -> bool {
         matches!(self.way, Way::Onion)
     }
 
@@ -256,7 +260,7 @@ impl Link {
     }
 
     /// The instance id of whoever dialled.
-    pub(crate) const fn initiator(&self) -> InstanceId {
+    const fn initiator(&self) -> InstanceId {
         match self.role {
             Role::Initiator => self.own,
             Role::Responder => self.peer.instance_id,
@@ -283,7 +287,7 @@ impl Mesh {
         let mut people = BTreeMap::new();
         for link in self.links.values() {
             let identity = link.peer.identity;
-            let contact = self.is_accepted(&identity);
+            let contact = self.people.is_accepted(&identity);
             let card = link.card.as_ref();
             let name = match self.people.get(&identity) {
                 Some(known) if contact => known.contact.name.clone(),
@@ -296,12 +300,12 @@ impl Mesh {
         people.into_values().collect()
     }
 
-    pub(crate) fn link_up<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) {
+    /// Lets a link in and greets its peer, or ends it. Whether it is in.
+    pub(crate) fn admit<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) -> bool {
         let id = link.id;
-        self.look_for_ourselves(step, link.peer);
         if let Some(refusal) = self.refuses(&link) {
             step.ready.links.push(refusal);
-            return;
+            return false;
         }
         match (link.role, link.way) {
             (Role::Responder, _) => step.ready.links.push(LinkAction::Admit(id)),
@@ -313,12 +317,11 @@ impl Mesh {
         let (identity, is_near) = (link.peer.identity, !link.is_over_tor());
         let first = !self.links.values().any(|other| other.peer.identity == identity);
         self.links.open.insert(id, link);
-        self.begin_carrying_on(id);
-        self.linked_with(&identity);
-        self.linked_lately(identity);
-        self.retire_duplicate(step.now.mono, id);
+        self.links.linked_with(&identity);
+        self.links.linked_lately(identity);
+        self.links.retire_duplicate(step.now.mono, id);
         if first {
-            let contact = self.is_accepted(&identity);
+            let contact = self.people.is_accepted(&identity);
             step.ready.events.push(Event::PeerUp { identity, contact });
             // Who comes over Tor is no neighbour, and no beacon is to tell of them.
             if is_near {
@@ -328,39 +331,23 @@ impl Mesh {
         self.prove_mailboxes(step, id);
         self.say_hello(step, id);
         step.ready.links.push(LinkAction::Send(id, Frame::Pull));
+        true
     }
 
-    /// Says how we stand; the last hello on a link counts.
-    pub(crate) fn say_hello<R: Read>(&self, step: &mut Step<'_, R>, id: LinkId) {
-        let Some(link) = self.links.get(&id).filter(|link| !link.is_closing()) else { return };
-        let identity = &link.peer.identity;
-        let card = self.people.get(identity).and_then(|known| known.card.as_ref());
-        // Strangers learn nothing of the card that is not for them.
-        let shown = if self.is_accepted(identity) { CardKind::Contact } else { CardKind::Intro };
-        let hello = Hello {
-            features: FeatureBytes::default(),
-            store_id: self.keyring.store_id,
-            now: step.now.wall,
-            your_card_seq: card.map_or(0, Card::seq),
-            my_card_seq: self.people.own_seq(shown),
-            unacked_max: WINDOW,
-        };
-        step.ready.links.push(LinkAction::Send(id, Frame::Hello(hello)));
-    }
-
-    pub(crate) fn link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
-        let Some(gone) = self.links.open.remove(&id) else { return };
+    /// Forgets a link that has ended; with whom it was.
+    pub(crate) fn forget_link<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+    ) -> Option<IdentityKey> {
+        let gone = self.links.open.remove(&id)?;
         let identity = gone.peer.identity;
-        self.end_carrying_on(step, id);
         let mut linked_still = false;
         for link in self.links.values_mut().filter(|link| link.peer.identity == identity) {
             // What was on its way on the lost link goes over this one.
             link.backlog = true;
             linked_still = true;
         }
-        // What was for this peer alone may go round now.
-        self.look_for_offers_again();
-        self.came_or_went(&identity);
         if !linked_still {
             step.ready.events.push(Event::PeerDown { identity });
             // req: DSC-36
@@ -371,137 +358,6 @@ impl Mesh {
             self.links.dials.lost(gone.peer.instance_id, step.now.mono);
             self.look_for_the_lost(step);
         }
-    }
-
-    pub(crate) fn wake_links(&mut self, now: MonoMillis) {
-        for link in self.links.values_mut() {
-            if link.retry_at.is_some_and(|at| now >= at) {
-                link.retry_at = None;
-                link.backlog = true;
-            }
-        }
-    }
-
-    /// Our mailboxes for contacts: today's, then earlier ones, the newest first. What
-    /// was sealed for those is still carried.
-    pub(crate) fn contact_mailboxes(
-        &self,
-        now: Now,
-    ) -> impl Iterator<Item = &tortalk_keys::MailboxSecret> {
-        let retired = self.keyring.retired_mailboxes.iter().rev();
-        let retired = retired
-            .filter(move |mailbox| now.wall < mailbox.until)
-            .take(RETIRED_MAILBOXES_PROVED_MAX);
-        core::iter::once(&self.keyring.contact_mailbox).chain(retired.map(|m| &m.secret))
-    }
-
-    /// Proves our mailboxes: the intro one to anybody, the other to contacts.
-    pub(crate) fn prove_mailboxes<R: Read>(&self, step: &mut Step<'_, R>, id: LinkId) {
-        let Some(link) = self.links.get(&id) else { return };
-        if link.is_closing() {
-            return;
-        }
-        let role = link.role;
-        let prove = |secret: &tortalk_keys::MailboxSecret| MailboxProof {
-            mailbox: secret.public(),
-            signature: *mailbox_proof::sign(secret, role, &link.handshake_hash).as_bytes(),
-        };
-        let mut proofs = vec![prove(&self.keyring.intro_mailbox)];
-        // req: GSP-07
-        if self.is_accepted(&link.peer.identity) {
-            // req: REQ-28
-            proofs.extend(self.contact_mailboxes(step.now).map(prove));
-        }
-        let proofs = Mailboxes::new(proofs).expect("from one to the limit");
-        step.ready.links.push(LinkAction::Send(id, Frame::Mailboxes(proofs)));
-    }
-
-    pub(crate) fn mailboxes<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        id: LinkId,
-        frame: &Mailboxes,
-    ) {
-        let Some(link) = self.links.get_mut(&id) else { return };
-        let role = match link.role {
-            Role::Initiator => Role::Responder,
-            Role::Responder => Role::Initiator,
-        };
-        for proof in frame.proofs() {
-            if link.proved.contains(&proof.mailbox) {
-                continue;
-            }
-            // req: LIM-06
-            if link.proved.len() >= MAILBOX_PROOFS_MAX {
-                self.protocol_fault(step, id);
-                return;
-            }
-            let signature = tortalk_keys::Signature::from_bytes(proof.signature);
-            let (mailbox, hash) = (&proof.mailbox, &link.handshake_hash);
-            let holds_for = |role| mailbox_proof::verify(mailbox, role, hash, &signature).is_ok();
-            // req: GSP-06
-            if !holds_for(role) {
-                self.protocol_fault(step, id);
-                return;
-            }
-            link.proved.push(proof.mailbox);
-            link.look_again();
-        }
-    }
-
-    pub(crate) fn hello<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, hello: &Hello) {
-        let Some(link) = self.links.get_mut(&id) else { return };
-        let identity = link.peer.identity;
-        link.unacked_max = UNACKED_ENVELOPES_MAX.min(usize::from(hello.unacked_max.get()));
-        let first = link.clock.is_none();
-        if first {
-            // By the peer's clock more may be possible than it seemed.
-            link.look_again();
-        }
-        link.clock = Some(PeerClock { said: hello.now, at: step.now.mono });
-        link.store_id = Some(hello.store_id);
-        let offset_ms = offset_ms(hello.now, step.now.wall);
-        self.send_own_card(step, id, hello.your_card_seq);
-        if !self.is_accepted(&identity) {
-            return;
-        }
-        // Once on a link, or a liar would keep us signing.
-        if first {
-            self.own_card_seen(step, CardKind::Contact, hello.your_card_seq);
-        }
-        self.note_peer_clock(&identity, step.now);
-        if offset_ms.unsigned_abs() > CLOCK_DIFFERENCE_SHOWN_MS {
-            step.ready.events.push(Event::ClockDiffers { contact: identity, offset_ms });
-        }
-        self.note_store(step, &identity, hello.store_id);
-        // The contact's clock may have made a key usable that seemed not to be.
-        self.consider(&identity, Cause::Change);
-    }
-
-    /// A contact works with this store now.
-    fn note_store<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        identity: &IdentityKey,
-        store_id: StoreId,
-    ) {
-        let Some(known) = self.people.get_mut(identity) else { return };
-        let before = known.contact.store_id.replace(store_id);
-        if before == Some(store_id) {
-            return;
-        }
-        known.store_is_new = before.is_some();
-        step.write(Write::PutContact(Box::new(known.contact.clone())));
-        // req: GSP-10
-        if before.is_some() {
-            step.write(Write::ForgetHandedOver { peer: *identity });
-            self.look_again_for(identity);
-        }
-    }
-
-    /// The store that somebody who is linked has shown.
-    pub(crate) fn store_shown_by(&self, identity: &IdentityKey) -> Option<StoreId> {
-        let mut links = self.links.values().filter(|link| link.peer.identity == *identity);
-        links.find_map(|link| link.store_id)
+        Some(identity)
     }
 }

@@ -6,13 +6,12 @@ use tortalk_keys::card::CardKind;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::STRANGERS_OPENS_PER_S;
-use tortalk_model::{IdentityKey, InstanceId, MonoMillis, Now};
-use tortalk_wire::{ByeReason, Frame};
+use tortalk_model::{InstanceId, MonoMillis, Now};
 
 use crate::budget::Budget;
 use crate::carrying::Carrying;
 use crate::clocks::OwnClock;
-use crate::input::{Command, Input, LinkId, RequestId, Visibility};
+use crate::input::{Command, Input, RequestId, Visibility};
 use crate::keyring::Keyring;
 use crate::links::hints::By;
 use crate::links::onions::Onions;
@@ -21,6 +20,7 @@ use crate::messages::Messages;
 use crate::people::People;
 use crate::read::Read;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
+use crate::relations::Relations;
 use crate::relays::Relays;
 use crate::step::Step;
 use crate::write::Write;
@@ -63,9 +63,10 @@ pub struct Mesh {
     pub(crate) next_expiry: MonoMillis,
     pub(crate) people: People,
     pub(crate) links: Links,
+    pub(crate) relays: Relays,
     pub(crate) carrying: Carrying,
     pub(crate) messages: Messages,
-    pub(crate) relays: Relays,
+    pub(crate) relations: Relations,
 }
 
 impl Mesh {
@@ -79,7 +80,8 @@ impl Mesh {
         entropy: Box<dyn Entropy + Send>,
         store: &R,
     ) -> Result<Self, R::Error> {
-        let people = People::load(store, keyring.identity.public())?;
+        let mut people = People::load(store)?;
+        let relations = Relations::load(store, &mut people, keyring.identity.public())?;
         let adopted = store.adopted_relays()?;
         let relays =
             Relays::load(&config.relays, adopted, store.own_relays()?, store.relay_lives()?);
@@ -96,9 +98,10 @@ impl Mesh {
             next_expiry: MonoMillis(0),
             people,
             links,
+            relays,
             carrying: Carrying::load(store)?,
             messages,
-            relays,
+            relations,
         };
         mesh.note_clients();
         mesh.get_acquainted();
@@ -138,12 +141,16 @@ impl Mesh {
             }
             Input::Neighbour { address } => self.neighbour(&mut step, address, By::Hint),
             Input::Named { address } => self.neighbour(&mut step, address, By::Hand),
-            Input::Dialled { address, reached } => self.dialled(&step, address, reached),
-            Input::Unrecognised { address } => self.unrecognised(&step, address),
+            Input::Dialled { address, reached } => self.links.dialled(&step, address, reached),
+            Input::Unrecognised { address } => self.links.unrecognised(&step, address),
             Input::Renamed(instance_id) => self.links.rename(instance_id),
             Input::AddressUp => self.address_up(&mut step),
             Input::Tor { works } => self.tor_works(works),
-            Input::OnionUp(own) => self.onion_up(&mut step, own),
+            // req: TOR-43
+            Input::OnionUp(own) => {
+                self.links.onion_up(own);
+                self.refresh_own_cards(&mut step);
+            }
             Input::OnionDialled(dial) => self.onion_dialled(&step, &dial),
             Input::Relay(input) => self.relay_input(&mut step, input)?,
             Input::KeyringChanged(keyring) => {
@@ -176,9 +183,9 @@ impl Mesh {
         self.spread(&mut step)?;
         self.serve_relays(&mut step)?;
         self.follow_for_onions(&step);
-        self.serve_onions(&mut step)?;
-        self.close_retired_links(&mut step);
-        self.close_silent_links(&mut step);
+        self.serve_onions(&mut step, Self::can_seal)?;
+        self.links.close_retired_links(&mut step);
+        self.links.close_silent_links(&mut step);
         self.tell_acquaintances(&mut step);
         step.ready.beacon = self.config.visibility != Visibility::Nobody
             && self.links.is_beacon_due(now.mono, &mut *self.entropy);
@@ -203,49 +210,13 @@ impl Mesh {
         due.min(beacon).min(self.next_tick).min(links).min(others).min(onions).min(telling)
     }
 
-    fn frame<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        link: LinkId,
-        frame: Frame,
-    ) -> Result<(), R::Error> {
-        let Some(open) = self.links.get(&link) else {
-            return Ok(()); // It ended while this frame was on its way here.
-        };
-        // req: GSP-43
-        if open.is_closing() {
-            return Ok(());
-        }
-        let identity = open.peer.identity;
-        self.note_peer_clock(&identity, step.now);
-        match frame {
-            Frame::Mailboxes(proofs) => self.mailboxes(step, link, &proofs),
-            Frame::Hello(hello) => self.hello(step, link, &hello),
-            Frame::Card(card) => self.peer_card(step, link, &card)?,
-            Frame::Pull => self.pull(link, step.now.mono),
-            Frame::Push(push) => self.push(step, link, push.count),
-            Frame::Msg(msg) => self.receive(step, link, msg)?,
-            Frame::End => self.end(step, link),
-            Frame::Ack(ack) => self.acked(step, link, &ack)?,
-            Frame::Have(ids) => self.offered_by_peer(step, link, &ids)?,
-            Frame::Want(ids) => self.wanted_by_peer(step, link, &ids),
-            Frame::Purge(keys) => self.purged_by_peer(step, link, &keys)?,
-            // The link ends by itself; LinkDown follows.
-            Frame::Bye(bye) if bye.reason == ByeReason::Protocol => {
-                self.note_fault(link, step.now.mono);
-            }
-            Frame::Bye(_) => {}
-            Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // The link's own.
-        }
-        Ok(())
-    }
-
     fn started<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.learn_names(step);
         self.begin_as_heir(step)?;
         self.refresh_own_cards(step);
         self.follow_requests(step)?;
         self.start_relays(step)?;
+        self.open_what_was_kept(step)?;
         self.ask_who_waits(step);
         self.consider_everybody();
         self.check_tries(step)
@@ -253,7 +224,7 @@ impl Mesh {
 
     fn tick<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.next_tick = MonoMillis(step.now.mono.0.saturating_add(TICK_MAX_MS));
-        self.wake_links(step.now.mono);
+        self.links.wake(step.now.mono);
         self.wake_carrying(step);
         self.wake_own_cards(step);
         self.refresh_old_cards(step);
@@ -263,7 +234,7 @@ impl Mesh {
             self.next_expiry = MonoMillis(step.now.mono.0.saturating_add(3_600_000));
             let before = step.now.wall.saturating_sub(tortalk_model::limits::EXPIRY_TOLERANCE);
             step.write(Write::Expire { before });
-            self.note_expiry();
+            self.carrying.note_expiry();
             self.drop_old_requests(step);
         }
         self.look_at_chains(step)
@@ -314,9 +285,23 @@ impl Mesh {
         Ok(())
     }
 
-    /// The own identity.
-    pub fn me(&self) -> IdentityKey {
-        self.keyring.identity.public()
+    /// Notices when our wall clock was set, and when the computer has woken.
+    fn notice_clock<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        if self.clock.has_woken(step.now.mono) {
+            self.address_up(step);
+        }
+        let Some(set_by) = self.clock.look(step.now) else { return Ok(()) };
+        // What is known of the clocks of others was reckoned by the one that is gone. A
+        // jump forward may be a sleep in which no clock of ours ran, and says nothing.
+        for known in self.people.all_mut() {
+            let offset_ms = known.clock_offset_ms.filter(|_| set_by < 0);
+            known.clock_offset_ms = offset_ms.map(|offset| offset.saturating_sub(set_by));
+        }
+        self.consider_everybody();
+        if set_by < 0 {
+            return self.bring_tries_forward(step);
+        }
+        Ok(())
     }
 }
 

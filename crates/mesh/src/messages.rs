@@ -1,11 +1,13 @@
-//! A message's life: `sending` (and `ahead` of it), `receiving`, `receipts`; what did not come
-//! (`chains`), and what is done next for what did not arrive (`next`, `retry`).
+//! A message's life: `sending` (and `ahead` of it), what is answered on its way (`at_peers`,
+//! `at_relays`), `receipts`; what did not come (`chains`), and what is done next for what did not
+//! arrive (`next`, `retry`).
 
 mod ahead;
+mod at_peers;
+mod at_relays;
 mod chains;
 mod next;
 mod receipts;
-mod receiving;
 mod retry;
 mod sending;
 

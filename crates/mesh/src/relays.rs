@@ -15,14 +15,16 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::limits::relay::OWN_RELAYS_MAX;
-use tortalk_model::{EnvelopeId, IdentityKey, MailboxKey, MonoMillis, PurgeKey, RelayKey};
+use tortalk_model::{
+    EnvelopeId, Epoch, IdentityKey, MailboxKey, MonoMillis, PurgeKey, RelayKey, UnixMillis,
+};
 
 use crate::clocks::PeerClock;
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::Event;
 use crate::records::RelayLife;
-use crate::relay::{RelayDown, RelayInput};
+use crate::relay::RelayDown;
 use crate::step::Step;
 use crate::write::{Purpose, RegisteredMailbox};
 
@@ -37,10 +39,13 @@ mod purging;
 mod reading;
 mod unopened;
 
+pub(crate) use answers::Refusal;
 pub use clock::ClockOwner;
+pub(crate) use fetching::Fate;
 use fetching::Fetching;
 use leaving::{Leaving, Unread};
 use lives::Lives;
+pub(crate) use own::Registration;
 use reading::Readings;
 use unopened::Unopened;
 
@@ -71,7 +76,7 @@ pub(crate) struct Relays {
 }
 
 /// One relay.
-pub(crate) struct Relay {
+struct Relay {
     address: RelayAddress,
     /// Where else it is said to be: contacts may differ about that.
     elsewhere: VecDeque<RelayAddress>,
@@ -118,18 +123,18 @@ struct Window {
 
 /// An envelope on its way to a relay.
 #[derive(Clone, Copy)]
-struct Left {
+pub(crate) struct Left {
     /// The held envelope that it is, or was made instead of.
     of: EnvelopeId,
-    contact: IdentityKey,
-    purpose: Purpose,
+    pub(crate) contact: IdentityKey,
+    pub(crate) purpose: Purpose,
     len: usize,
     /// Its place among all that were left on this connection.
     number: u64,
     /// When it was sent, or the relay last answered one that was sent before it.
     since: MonoMillis,
     /// It was sealed for this relay alone, by its clock.
-    resealed: bool,
+    pub(crate) resealed: bool,
 }
 
 impl Relay {
@@ -223,6 +228,11 @@ impl Relays {
         self.next = self.next.min(at);
     }
 
+    /// Whether we have one.
+    pub(crate) const fn has_own(&self) -> bool {
+        !self.own.is_empty()
+    }
+
     /// Whether it is one of ours.
     pub(crate) fn is_own(&self, relay: &RelayKey) -> bool {
         self.own.contains(relay)
@@ -232,78 +242,48 @@ impl Relays {
     fn up(&mut self, relay: &RelayKey) -> Option<&mut Relay> {
         self.known.get_mut(relay).filter(|relay| relay.up.is_some())
     }
+
+    pub(crate) fn relay_down<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        why: RelayDown,
+    ) {
+        let Some(known) = self.known.get_mut(&relay) else { return };
+        known.lose();
+        known.failed = true;
+        known.try_elsewhere(step, relay);
+        self.leaving.lost(&relay);
+        step.ready.events.push(Event::RelayDown { relay, why });
+    }
 }
 
 impl Mesh {
     /// Begins with what lasts as long as this run.
-    pub(crate) fn start_relays<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+    pub(crate) fn start_relays<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
         for contact in self.people.ids() {
             self.relays.unread.add(contact);
         }
         self.relays.unopened = Unopened::load(step.store.unopened()?);
-        self.open_what_was_kept(step)
-    }
-
-    /// A relay said something, or the connection with it changed.
-    pub(crate) fn relay_input<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        input: RelayInput,
-    ) -> Result<(), R::Error> {
-        self.relays.changed = true;
-        match input {
-            RelayInput::Up { relay, now, epoch, through_tor } => {
-                let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
-                known.lose();
-                known.up = Some(PeerClock { said: now, at: step.now.mono });
-                (known.failed, known.through_tor) = (false, through_tor);
-                self.relays.leaving.lost(&relay);
-                self.note_life(step, relay, epoch, now)?;
-                step.ready.events.push(Event::RelayUp { relay });
-            }
-            RelayInput::Anew { relay, now, epoch } => {
-                self.relay_begins_anew(step, relay, epoch, now)?;
-            }
-            RelayInput::Down { relay, why } => self.relay_down(step, relay, why),
-            RelayInput::Challenged { relay, mailbox, challenge, authority } => {
-                self.prove_to_relay(step, relay, mailbox, &challenge, &authority);
-            }
-            RelayInput::PullOpened { relay, mailbox, registered_until: _ } => {
-                self.mailbox_registered(step, relay, mailbox);
-            }
-            RelayInput::Pulled { relay, mailbox, seq, envelope } => {
-                self.fetched(step, relay, mailbox, seq, envelope)?;
-            }
-            RelayInput::PullEnded { relay, mailbox, why } => {
-                self.fetching_ended(step, relay, mailbox, why);
-            }
-            RelayInput::Stored { relay, receipt } => {
-                self.stored_at_relay(step, relay, &receipt)?;
-            }
-            RelayInput::Refused { relay, envelope_id, reason, retry_after_s, now } => {
-                let refusal = answers::Refusal { reason, retry_after_s, now };
-                self.refused_by_relay(step, relay, envelope_id, refusal)?;
-            }
-            RelayInput::Unanswered { relay, envelope_id } => {
-                self.unanswered_by_relay(step, relay, &envelope_id);
-            }
-            RelayInput::CardPut { relay, mailbox, result } => {
-                self.own_card_put(step, relay, mailbox, result);
-            }
-            RelayInput::CardFound { relay, mailbox, drop } => {
-                self.card_found(step, relay, mailbox, drop)?;
-            }
-        }
         Ok(())
     }
 
-    fn relay_down<R: Read>(&mut self, step: &mut Step<'_, R>, relay: RelayKey, why: RelayDown) {
-        let Some(known) = self.relays.known.get_mut(&relay) else { return };
+    /// The driver is connected with a relay, which has said its time and its epoch.
+    pub(crate) fn relay_up<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        (epoch, now): (Epoch, UnixMillis),
+        through_tor: bool,
+    ) -> Result<(), R::Error> {
+        let Some(known) = self.relays.known.get_mut(&relay) else { return Ok(()) };
         known.lose();
-        known.failed = true;
-        known.try_elsewhere(step, relay);
+        known.up = Some(PeerClock { said: now, at: step.now.mono });
+        (known.failed, known.through_tor) = (false, through_tor);
         self.relays.leaving.lost(&relay);
-        step.ready.events.push(Event::RelayDown { relay, why });
+        self.note_life(step, relay, epoch, now)?;
+        step.ready.events.push(Event::RelayUp { relay });
+        Ok(())
     }
 
     /// Goes through everything about relays and says what is to be done. Comes
@@ -316,17 +296,17 @@ impl Mesh {
         }
         self.relays.changed = false;
         self.relays.next = MonoMillis(u64::MAX);
-        self.wake_for_budget(now);
-        self.let_silent_relays_go(step);
+        self.relays.wake_for_budget(now);
+        self.relays.let_silent_relays_go(step);
         self.fetch_own_mailboxes(step);
         self.put_own_cards(step);
         let mut wanted = BTreeSet::new();
         self.find_what_to_leave(step)?;
         self.leave_what_is_due(step, &mut wanted)?;
         self.read_drops(step, &mut wanted);
-        self.connect_relays(step, &wanted);
-        self.purge_at_relays(step);
-        self.acknowledge_fetched(step);
+        self.relays.connect_relays(step, &wanted);
+        self.relays.purge_at_relays(step);
+        self.relays.acknowledge_fetched(step);
         Ok(())
     }
 }

@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_model::{EnvelopeId, MessageId, Now};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
 
+use crate::delivery::DeliveryState;
 use crate::read::Read;
-use crate::ready::Ready;
-use crate::write::{HeldEnvelope, IncomingMessage, OutgoingMessage, Write};
+use crate::ready::{Event, Ready};
+use crate::write::{Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Write};
 
 /// One input being dealt with.
 ///
@@ -57,6 +58,28 @@ impl<'a, R: Read> Step<'a, R> {
             _ => {}
         }
         self.ready.writes.push(write);
+    }
+
+    /// Adds evidence to a message, and says its state where that is another one by it.
+    pub(crate) fn add_evidence(&mut self, message: &mut OutgoingMessage, evidence: Evidence) {
+        let (before, message_id) = (DeliveryState::of(message), message.message_id);
+        message.evidence.push(evidence.clone());
+        self.write(Write::AddEvidence { message_id, evidence });
+        let state = DeliveryState::of(message);
+        if state != before {
+            self.state_changed(message_id, message.contact, state);
+        }
+    }
+
+    /// Tells the user how far a message is now.
+    pub(crate) fn state_changed(
+        &mut self,
+        message_id: MessageId,
+        contact: IdentityKey,
+        state: DeliveryState,
+    ) {
+        let at = self.now.wall;
+        self.ready.events.push(Event::StateChanged { message_id, contact, state, at });
     }
 
     /// A message that the user wrote.

@@ -5,7 +5,7 @@ use tortalk_model::limits::SPREAD_ENTRIES_MAX;
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
 use tortalk_wire::{EnvelopeIds, Frame, PurgeKeys};
 
-use super::{BUNDLE_INTERVAL, Offer};
+use super::{BUNDLE_INTERVAL, Carrying, Offer};
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::links::handover::Handing;
@@ -19,6 +19,67 @@ use crate::write::{HeldEnvelope, Purpose};
 const PAGE: usize = 512;
 /// Of what there was no room for, so much is looked at when there is some.
 const UNSTALLED: usize = 16;
+
+impl Carrying {
+    /// The peer wants some of what it was offered.
+    pub(crate) fn wanted_by_peer<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        id: LinkId,
+        ids: &EnvelopeIds,
+    ) {
+        let Some(spread) = self.on.get_mut(&id) else { return };
+        let in_budget = spread.budget.take(step.now.mono);
+        // req: CAR-33
+        if !in_budget {
+            return;
+        }
+        for envelope_id in ids.as_slice() {
+            let offer = spread.offered.get_mut(envelope_id);
+            // req: CAR-07, CAR-08
+            let Some(offer) = offer.filter(|offer| **offer == Offer::Offered) else { continue };
+            *offer = Offer::Wanted;
+            self.to_serve.insert(*envelope_id);
+        }
+    }
+
+    /// A spread has its answer: the next one who wants a copy may have it.
+    pub(crate) fn spread_answered(&mut self, id: EnvelopeId, acknowledged_on: Option<LinkId>) {
+        self.spreading.remove(&id);
+        self.to_serve.insert(id);
+        // Who has it is known to the store from now on.
+        if let Some(spread) = acknowledged_on.and_then(|link| self.on.get_mut(&link)) {
+            spread.offered.remove(&id);
+        }
+    }
+
+    /// The peer takes nothing more to carry until then.
+    pub(crate) fn spread_later(&mut self, link: LinkId, id: EnvelopeId, at: MonoMillis) {
+        if let Some(spread) = self.on.get_mut(&link) {
+            spread.retry_at = Some(at);
+            spread.offered.insert(id, Offer::Wanted);
+            spread.stalled.insert(id);
+        }
+    }
+
+    /// There is room on a link again.
+    pub(crate) fn serve_stalled(&mut self, link: LinkId) {
+        let Some(spread) = self.on.get_mut(&link) else { return };
+        if spread.retry_at.is_some() {
+            return;
+        }
+        for _ in 0..UNSTALLED {
+            let Some(id) = spread.stalled.pop_first() else { return };
+            self.to_serve.insert(id);
+        }
+    }
+
+    /// More copies of an envelope may be made than before.
+    pub(crate) fn may_be_copied_again(&mut self, id: EnvelopeId) {
+        self.to_serve.insert(id);
+        self.on.values_mut().for_each(|spread| spread.backlog = true);
+    }
+}
 
 impl Mesh {
     /// Offers a new envelope to everybody who may carry it.
@@ -40,7 +101,7 @@ impl Mesh {
 
     /// Whether anything is given to somebody to be carried on.
     fn may_carry(&self, peer: &IdentityKey) -> bool {
-        self.is_accepted(peer)
+        self.people.is_accepted(peer)
     }
 
     /// Whether an envelope may be given to the peer of a link, to be carried on.
@@ -65,12 +126,12 @@ impl Mesh {
         let is_recipient = link.proved.contains(&mailbox)
             || card.is_some_and(|card| card.contact_mailbox() == Some(mailbox));
         // What is ours to somebody whom the user has blocked goes nowhere.
-        let welcome = held.purpose == Purpose::Carried || self.is_accepted(&held.contact);
+        let welcome = held.purpose == Purpose::Carried || self.people.is_accepted(&held.contact);
         if is_recipient || !welcome {
             return false;
         }
         // req: CAR-15
-        if !self.may_go_round(held, now) {
+        if !self.links.may_go_round(held, now) {
             return false;
         }
         true
@@ -176,28 +237,6 @@ impl Mesh {
         Ok(())
     }
 
-    /// The peer wants some of what it was offered.
-    pub(crate) fn wanted_by_peer<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        id: LinkId,
-        ids: &EnvelopeIds,
-    ) {
-        let Some(spread) = self.carrying.on.get_mut(&id) else { return };
-        let in_budget = spread.budget.take(step.now.mono);
-        // req: CAR-33
-        if !in_budget {
-            return;
-        }
-        for envelope_id in ids.as_slice() {
-            let offer = spread.offered.get_mut(envelope_id);
-            // req: CAR-07, CAR-08
-            let Some(offer) = offer.filter(|offer| **offer == Offer::Offered) else { continue };
-            *offer = Offer::Wanted;
-            self.carrying.to_serve.insert(*envelope_id);
-        }
-    }
-
     /// Gives copies of what is wanted, each to one link at a time.
     pub(super) fn serve_wants<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         for envelope_id in core::mem::take(&mut self.carrying.to_serve) {
@@ -236,43 +275,6 @@ impl Mesh {
             }
         }
         Ok(())
-    }
-
-    /// A spread has its answer: the next one who wants a copy may have it.
-    pub(crate) fn spread_answered(&mut self, id: EnvelopeId, acknowledged_on: Option<LinkId>) {
-        self.carrying.spreading.remove(&id);
-        self.carrying.to_serve.insert(id);
-        // Who has it is known to the store from now on.
-        if let Some(spread) = acknowledged_on.and_then(|link| self.carrying.on.get_mut(&link)) {
-            spread.offered.remove(&id);
-        }
-    }
-
-    /// The peer takes nothing more to carry until then.
-    pub(crate) fn spread_later(&mut self, link: LinkId, id: EnvelopeId, at: MonoMillis) {
-        if let Some(spread) = self.carrying.on.get_mut(&link) {
-            spread.retry_at = Some(at);
-            spread.offered.insert(id, Offer::Wanted);
-            spread.stalled.insert(id);
-        }
-    }
-
-    /// There is room on a link again.
-    pub(crate) fn serve_stalled(&mut self, link: LinkId) {
-        let Some(spread) = self.carrying.on.get_mut(&link) else { return };
-        if spread.retry_at.is_some() {
-            return;
-        }
-        for _ in 0..UNSTALLED {
-            let Some(id) = spread.stalled.pop_first() else { return };
-            self.carrying.to_serve.insert(id);
-        }
-    }
-
-    /// More copies of an envelope may be made than before.
-    pub(crate) fn may_be_copied_again(&mut self, id: EnvelopeId) {
-        self.carrying.to_serve.insert(id);
-        self.carrying.on.values_mut().for_each(|spread| spread.backlog = true);
     }
 
     pub(super) fn link_ids(&self) -> Vec<LinkId> {

@@ -19,7 +19,8 @@ impl Mesh {
     /// Tells the peer of a link, with the next bundle, that an envelope has
     /// arrived. One that is not told loses room until the envelope expires.
     pub(crate) fn tell_purge(&mut self, link: LinkId, id: EnvelopeId, key: PurgeKey) {
-        let accepted = self.links.get(&link).is_some_and(|l| self.is_accepted(&l.peer.identity));
+        let accepted =
+            self.links.get(&link).is_some_and(|l| self.people.is_accepted(&l.peer.identity));
         if let Some(spread) = self.carrying.on.get_mut(&link).filter(|_| accepted)
             && spread.purges.len() < OFFERS_MAX
         {
@@ -42,7 +43,7 @@ impl Mesh {
         if !in_budget {
             return Ok(());
         }
-        let accepted = self.is_accepted(&peer);
+        let accepted = self.people.is_accepted(&peer);
         // req: CAR-32
         if !accepted {
             return Ok(());
@@ -65,7 +66,7 @@ impl Mesh {
     }
 
     /// Forgets an envelope that has arrived and tells those who have it too.
-    pub(crate) fn purge<R: Read>(
+    fn purge<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         held: &HeldEnvelope,
@@ -110,7 +111,7 @@ impl Mesh {
         for id in self.link_ids() {
             let Some(link) = self.links.get(&id) else { continue };
             let peer = link.peer.identity;
-            let ready = link.takes_envelopes() && self.is_accepted(&peer);
+            let ready = link.takes_envelopes() && self.people.is_accepted(&peer);
             let Some(spread) = self.carrying.on.get_mut(&id).filter(|_| ready) else { continue };
             if !core::mem::take(&mut spread.owes) {
                 continue;

@@ -32,7 +32,7 @@ impl Mesh {
             // req: CAR-19
             if held.purpose == Purpose::Carried && ttl > held.ttl {
                 step.write(Write::SetTtl { envelope_id, ttl });
-                self.may_be_copied_again(envelope_id);
+                self.carrying.may_be_copied_again(envelope_id);
             }
             return Ok(Verdict::DUPLICATE);
         }

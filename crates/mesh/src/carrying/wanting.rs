@@ -6,6 +6,7 @@ use tortalk_model::limits::{OFFERS_MAX, SPREAD_ENTRIES_MAX, WANT_LIFE};
 use tortalk_model::{EnvelopeId, MonoMillis};
 use tortalk_wire::{EnvelopeIds, Frame};
 
+use super::Carrying;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
@@ -91,6 +92,13 @@ impl Wants {
     }
 }
 
+impl Carrying {
+    /// An envelope came, from wherever: it is not waited for any more.
+    pub(crate) fn has_come(&mut self, id: &EnvelopeId) {
+        self.wants.end(id);
+    }
+}
+
 impl Mesh {
     /// The peer has envelopes that we might carry.
     pub(crate) fn offered_by_peer<R: Read>(
@@ -108,7 +116,9 @@ impl Mesh {
             return Ok(());
         }
         // The other link of a duplicate offers the same again.
-        if !self.is_accepted(&peer) || self.links.get(&id).is_none_or(|l| !l.exchanges_offers()) {
+        if !self.people.is_accepted(&peer)
+            || self.links.get(&id).is_none_or(|l| !l.exchanges_offers())
+        {
             return Ok(());
         }
         let room = self.carrying.room.fits(&peer, 0);
@@ -147,11 +157,6 @@ impl Mesh {
         }
         send_wants(step, id, wanted);
         Ok(())
-    }
-
-    /// An envelope came, from wherever: it is not waited for any more.
-    pub(crate) fn has_come(&mut self, id: &EnvelopeId) {
-        self.carrying.wants.end(id);
     }
 
     /// A link has ended on which envelopes were to come.

@@ -9,8 +9,8 @@ use tortalk_model::limits::{
 };
 use tortalk_wire::ByeReason;
 
+use super::{Duty, Link, Links};
 use crate::input::{LinkId, Visibility, Way};
-use crate::links::{Duty, Link};
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::LinkAction;
@@ -22,60 +22,11 @@ pub(crate) const RETIRE_MAX: Duration = Duration::from_secs(5);
 /// A peer that acknowledges nothing of what it was handed for so long is not going to.
 pub(crate) const ACK_PATIENCE: Duration = Duration::from_secs(60);
 
-impl Mesh {
-    /// Why a link is not wanted, as the action that ends it.
-    pub(crate) fn refuses(&self, link: &Link) -> Option<LinkAction> {
-        let identity = link.peer.identity;
-        let contact = self.is_accepted(&identity);
-        let by_policy = match link.role {
-            // Whoever is turned away here learns nothing, not even who we are.
-            Role::Responder => LinkAction::Drop(link.id),
-            Role::Initiator => LinkAction::Close(link.id, ByeReason::Policy),
-        };
-        // req: GSP-03
-        if identity == self.me() {
-            return Some(by_policy);
-        }
-        // req: GSP-04
-        if self.is_blocked(&identity) {
-            return Some(by_policy);
-        }
-        // req: TOR-42
-        if link.is_over_tor() && !contact {
-            return Some(by_policy);
-        }
-        let answers = match self.config.visibility {
-            Visibility::Everyone => true,
-            Visibility::Contacts => contact || link.role == Role::Initiator,
-            Visibility::Nobody => link.role == Role::Initiator,
-        };
-        // req: DSC-23
-        if !answers {
-            return Some(by_policy);
-        }
-        let strangers =
-            self.links.values().filter(|link| !self.is_accepted(&link.peer.identity)).count();
-        // req: LIM-05, LIM-11
-        if !contact && strangers >= STRANGER_LINKS_MAX {
-            return Some(by_policy);
-        }
-        // A link of the same device is no further one: it takes the other's place.
-        let others = self.links.values().filter(|other| {
-            !other.is_retired()
-                && other.peer.identity == identity
-                && other.peer.device_id != link.peer.device_id
-        });
-        // req: LIM-10
-        if others.count() >= LINKS_PER_PERSON_MAX {
-            return Some(by_policy);
-        }
-        None
-    }
-
+impl Links {
     /// Keeps one of two links with the same device of the same person.
-    pub(crate) fn retire_duplicate(&mut self, now: MonoMillis, new: LinkId) {
-        let Some(newest) = self.links.get(&new) else { return };
-        let other = self.links.values().find(|link| {
+    pub(super) fn retire_duplicate(&mut self, now: MonoMillis, new: LinkId) {
+        let Some(newest) = self.get(&new) else { return };
+        let other = self.values().find(|link| {
             link.id != new
                 && !link.is_retired()
                 && link.peer.identity == newest.peer.identity
@@ -100,14 +51,14 @@ impl Mesh {
         }
         // req: GSP-34
         let loser = if keep_other { new } else { other.id };
-        if let Some(link) = self.links.get_mut(&loser) {
+        if let Some(link) = self.get_mut(&loser) {
             link.duty = Duty::Retiring { since: now };
         }
     }
 
     pub(crate) fn close_retired_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
-        for link in self.links.values_mut() {
+        for link in self.values_mut() {
             let Duty::Retiring { since } = link.duty else { continue };
             if link.unacked.is_empty() || now >= since + RETIRE_MAX {
                 link.close(step, ByeReason::Duplicate);
@@ -121,15 +72,76 @@ impl Mesh {
     pub(crate) fn close_silent_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         let silent = |link: &&mut Link| link.owes_since.is_some_and(|at| now >= at + ACK_PATIENCE);
-        for link in self.links.values_mut().filter(silent) {
+        for link in self.values_mut().filter(silent) {
             link.close(step, ByeReason::Unspecified);
         }
+    }
+
+    /// Says `Bye`. Nothing that the peer sends on this link counts any more.
+    pub(crate) fn close<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, reason: ByeReason) {
+        if let Some(link) = self.get_mut(&id) {
+            link.close(step, reason);
+        }
+    }
+}
+
+impl Mesh {
+    /// Why a link is not wanted, as the action that ends it.
+    pub(super) fn refuses(&self, link: &Link) -> Option<LinkAction> {
+        let identity = link.peer.identity;
+        let contact = self.people.is_accepted(&identity);
+        let by_policy = match link.role {
+            // Whoever is turned away here learns nothing, not even who we are.
+            Role::Responder => LinkAction::Drop(link.id),
+            Role::Initiator => LinkAction::Close(link.id, ByeReason::Policy),
+        };
+        // req: GSP-03
+        if identity == self.me() {
+            return Some(by_policy);
+        }
+        // req: GSP-04
+        if self.people.is_blocked(&identity) {
+            return Some(by_policy);
+        }
+        // req: TOR-42
+        if link.is_over_tor() && !contact {
+            return Some(by_policy);
+        }
+        let answers = match self.config.visibility {
+            Visibility::Everyone => true,
+            Visibility::Contacts => contact || link.role == Role::Initiator,
+            Visibility::Nobody => link.role == Role::Initiator,
+        };
+        // req: DSC-23
+        if !answers {
+            return Some(by_policy);
+        }
+        let strangers = self
+            .links
+            .values()
+            .filter(|link| !self.people.is_accepted(&link.peer.identity))
+            .count();
+        // req: LIM-05, LIM-11
+        if !contact && strangers >= STRANGER_LINKS_MAX {
+            return Some(by_policy);
+        }
+        // A link of the same device is no further one: it takes the other's place.
+        let others = self.links.values().filter(|other| {
+            !other.is_retired()
+                && other.peer.identity == identity
+                && other.peer.device_id != link.peer.device_id
+        });
+        // req: LIM-10
+        if others.count() >= LINKS_PER_PERSON_MAX {
+            return Some(by_policy);
+        }
+        None
     }
 
     /// Ends a link because of what its peer did.
     pub(crate) fn protocol_fault<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
         self.note_fault(id, step.now.mono);
-        self.close(step, id, ByeReason::Protocol);
+        self.links.close(step, id, ByeReason::Protocol);
     }
 
     /// A link ends for a fault of the protocol, whichever side found it: dialling
@@ -146,26 +158,19 @@ impl Mesh {
         }
     }
 
-    /// Says `Bye`. Nothing that the peer sends on this link counts any more.
-    pub(crate) fn close<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, reason: ByeReason) {
-        if let Some(link) = self.links.get_mut(&id) {
-            link.close(step, reason);
-        }
-    }
-
     pub(crate) fn set_visibility<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         visibility: Visibility,
     ) {
         self.config.visibility = visibility;
-        self.look_at_access();
-        self.look_at_acquaintances();
+        self.links.look_at_access();
+        self.links.look_at_acquaintances();
         if visibility != Visibility::Everyone {
             let links = self.links.values();
-            let strangers = links.filter(|link| !self.is_accepted(&link.peer.identity));
+            let strangers = links.filter(|link| !self.people.is_accepted(&link.peer.identity));
             for id in strangers.map(|link| link.id).collect::<Vec<_>>() {
-                self.close(step, id, ByeReason::Policy);
+                self.links.close(step, id, ByeReason::Policy);
             }
         }
         if visibility != Visibility::Nobody {

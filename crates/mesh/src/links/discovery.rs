@@ -70,25 +70,25 @@ impl Beacons {
     }
 
     /// Somebody came or went: back to the short interval.
-    pub(crate) fn neighbourhood_changed(&mut self, now: MonoMillis) {
+    pub(super) fn neighbourhood_changed(&mut self, now: MonoMillis) {
         self.interval = INTERVAL_MIN;
         self.next = self.next.min(now + INTERVAL_MIN);
     }
 
     /// The last link with a peer has ended: they may be starting again, and hear
     /// this beacon before they may be dialled again (DSC-36).
-    pub(crate) fn peer_gone(&mut self, now: MonoMillis) {
+    pub(super) fn peer_gone(&mut self, now: MonoMillis) {
         self.neighbourhood_changed(now);
         self.extra(now + EXTRA_INTERVAL);
     }
 
     /// Whether an address of ours has become usable within the last seconds.
-    pub(crate) fn is_address_new(&self, now: MonoMillis) -> bool {
+    pub(super) fn is_address_new(&self, now: MonoMillis) -> bool {
         self.quick_from.is_some_and(|from| now < from + INTERVAL_MIN)
     }
 
     /// Asks for one beacon beside the schedule, at most one in a second.
-    pub(crate) fn extra(&mut self, now: MonoMillis) {
+    pub(super) fn extra(&mut self, now: MonoMillis) {
         let earliest = self.last.map_or(now, |last| last + EXTRA_INTERVAL);
         self.next = self.next.min(earliest.max(now));
     }
@@ -151,7 +151,7 @@ struct Fault {
 impl Dials {
     /// A dial to `address`, if the limits allow one now. So many are in progress over Tor
     /// besides.
-    pub(crate) fn request(
+    pub(super) fn request(
         &mut self,
         address: SocketAddr,
         over_tor: usize,
@@ -183,7 +183,7 @@ impl Dials {
     }
 
     /// Dials in progress, those over Tor left out.
-    pub(crate) fn in_flight(&self) -> usize {
+    pub(super) fn in_flight(&self) -> usize {
         self.in_flight.len()
     }
 
@@ -202,7 +202,7 @@ impl Dials {
     }
 
     /// Somebody who is linked can be dialled there.
-    pub(crate) fn lives_at(&mut self, instance_id: InstanceId, address: SocketAddr) {
+    pub(super) fn lives_at(&mut self, instance_id: InstanceId, address: SocketAddr) {
         if self.homes.len() < REMEMBERED_MAX || self.homes.contains_key(&instance_id) {
             self.homes.insert(instance_id, address);
         }
@@ -218,7 +218,7 @@ impl Dials {
 
     /// Whom to look for where they were, because our own address is another one or was away
     /// for a while: each once.
-    pub(crate) fn take_lost(&mut self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
+    pub(super) fn take_lost(&mut self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
         let lost = core::mem::take(&mut self.lost).into_iter();
         lost.filter(|&(_, _, at)| now < at + LOST_FOR)
             .map(|(who, address, _)| (who, address))
@@ -227,7 +227,7 @@ impl Dials {
 
     /// A link that was dialled at `address` and up since `up_at` ends for a fault of
     /// the protocol.
-    pub(crate) fn fault(&mut self, address: SocketAddr, up_at: MonoMillis, now: MonoMillis) {
+    pub(super) fn fault(&mut self, address: SocketAddr, up_at: MonoMillis, now: MonoMillis) {
         // A link that was good for a while is a new beginning.
         let lasted = now >= up_at + FAULT_FORGIVEN_AFTER;
         let before = self.faults.get(&address).filter(|_| !lasted);
@@ -252,7 +252,7 @@ impl Dials {
     }
 
     /// The instance that answered at `address` last time.
-    pub(crate) fn who_answered(&self, address: &SocketAddr) -> Option<InstanceId> {
+    pub(super) fn who_answered(&self, address: &SocketAddr) -> Option<InstanceId> {
         self.answered.get(address).copied()
     }
 }

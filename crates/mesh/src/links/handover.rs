@@ -1,25 +1,19 @@
-//! Handing envelopes over on links, and what peers answer.
+//! Handing envelopes over on links.
 
-use core::time::Duration;
 use std::collections::BTreeSet;
 
 use tortalk_model::limits::UNACKED_BYTES_MAX;
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
-use tortalk_wire::{Ack, AckResult, EnvelopeBytes, Frame, Msg, Push, RefusalReason, StampBytes};
+use tortalk_wire::{EnvelopeBytes, Frame, Msg, Push, StampBytes};
 
-use crate::clocks::offset_ms;
-use crate::delivery::{Cause, DeliveryState};
+use super::{Link, Links};
 use crate::input::LinkId;
-use crate::links::Link;
 use crate::mesh::Mesh;
 use crate::read::Read;
-use crate::ready::{Event, LinkAction};
+use crate::ready::LinkAction;
 use crate::step::Step;
-use crate::write::{Evidence, HeldEnvelope, Purpose, Write};
+use crate::write::{HeldEnvelope, Purpose};
 
-/// A refusal without a hint, or with one beyond reason, waits this long.
-const RETRY_AFTER_S: u32 = 60;
-const RETRY_AFTER_S_MAX: u32 = 24 * 3600;
 /// Ids of held envelopes that are read at once.
 const PAGE: usize = 512;
 
@@ -38,9 +32,9 @@ pub(crate) enum Handing {
 /// An envelope that was handed over and has no answer yet.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Unacked {
-    purpose: Purpose,
+    pub(crate) purpose: Purpose,
     len: usize,
-    handing: Handing,
+    pub(crate) handing: Handing,
 }
 
 /// A look into the store for one link.
@@ -52,11 +46,11 @@ struct Batch {
     unproved: Vec<EnvelopeId>,
 }
 
-impl Mesh {
+impl Links {
     /// Hands a new envelope to its recipient at once, if a link is ready for it;
     /// otherwise a link that comes, or has room later, takes it from the store.
     pub(crate) fn offer<R: Read>(&mut self, step: &mut Step<'_, R>, held: &HeldEnvelope) {
-        let links = self.links.values_mut();
+        let links = self.values_mut();
         let mut links: Vec<_> = links
             .filter(|link| link.peer.identity == held.contact && link.takes_envelopes())
             .collect();
@@ -69,47 +63,56 @@ impl Mesh {
         }
     }
 
-    /// The peer is ready to take envelopes.
-    pub(crate) fn pull(&mut self, id: LinkId, now: MonoMillis) {
-        let Some(link) = self.links.get_mut(&id) else { return };
+    /// The peer is ready to take envelopes; who that is.
+    pub(crate) fn take_pull(&mut self, id: LinkId, now: MonoMillis) -> Option<IdentityKey> {
+        let link = self.get_mut(&id)?;
         link.pulled = true;
         link.pull_unanswered = true;
         link.backlog = true;
         link.ready_at.get_or_insert(now);
-        let peer = link.peer.identity;
-        self.look_for_offers_on(id);
-        self.came_or_went(&peer);
+        Some(link.peer.identity)
     }
 
-    /// Hands over from the store what links have room for; answers pulls.
-    pub(crate) fn hand_over_backlogs<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-    ) -> Result<(), R::Error> {
-        let ids = self.links.ids();
-        let mut unproved = BTreeSet::new();
-        for id in ids {
-            unproved.extend(self.hand_over_backlog(step, id)?);
+    /// They asked to be left alone as a stranger; now they have accepted us.
+    pub(crate) fn let_links_take_again(&mut self, identity: &IdentityKey) {
+        for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
+            link.retry_at = None;
         }
-        // Once each, though several links of one person may have found it.
-        for envelope_id in unproved {
-            let Some(held) = step.envelope(&envelope_id)? else { continue };
-            match held.purpose {
-                Purpose::Message(message_id) => {
-                    self.consider_one(step, &message_id, Cause::Unproved)?;
-                }
-                // A receipt is never sealed again (DLV-14).
-                Purpose::Receipt if self.is_outdated(step.now, &held) => {
-                    self.drop_envelope(step, envelope_id);
-                }
-                Purpose::Receipt | Purpose::Carried => {}
-            }
-        }
-        Ok(())
     }
 
-    /// As above for one link; returns what is for mailboxes that it has not proved.
-    fn hand_over_backlog<R: Read>(
+    /// Whatever is held for this contact may be handed over from now on, also what
+    /// was set aside.
+    pub(crate) fn look_again_for(&mut self, identity: &IdentityKey) {
+        for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
+            link.look_again();
+        }
+    }
+}
+
+impl Mesh {
+    /// The peer opens the answer to our pull; `count` is a bound, `End` decides.
+    pub(crate) fn push<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, count: u32) {
+        let Some(link) = self.links.get_mut(&id) else { return };
+        let already_open = link.push_open.replace(count).is_some();
+        // req: GSP-13
+        if already_open {
+            self.protocol_fault(step, id);
+        }
+    }
+
+    /// The peer has answered our pull.
+    pub(crate) fn end<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+        let Some(link) = self.links.get_mut(&id) else { return };
+        let was_open = link.push_open.take().is_some();
+        // req: GSP-14
+        if !was_open {
+            self.protocol_fault(step, id);
+        }
+    }
+
+    /// Hands over from the store what a link has room for, and answers its pull. Returns what is
+    /// for mailboxes that it has not proved.
+    pub(crate) fn hand_over_backlog<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -119,7 +122,7 @@ impl Mesh {
         };
         // Who asks to be a contact may have a receipt for that.
         let peer = link.peer.identity;
-        let accepted = self.is_accepted(&peer) || self.people.is_asking(&peer);
+        let accepted = self.people.is_accepted(&peer) || self.people.request_of(&peer).is_some();
         let looks = accepted && link.backlog && link.retry_at.is_none();
         let Batch { ready, unproved } =
             if looks { self.take_from_backlog(step, id)? } else { Batch::default() };
@@ -136,7 +139,7 @@ impl Mesh {
             step.ready.links.push(LinkAction::Send(id, Frame::End));
         }
         for held in &ready {
-            self.direct_first(held, step.now.mono);
+            self.links.direct_first(held, step.now.mono);
         }
         Ok(unproved)
     }
@@ -156,7 +159,7 @@ impl Mesh {
         let links = self.links.values().filter(|link| link.peer.identity == identity);
         let on_its_way: BTreeSet<EnvelopeId> =
             links.flat_map(|link| link.unacked.keys().copied()).collect();
-        let accepted = self.is_accepted(&identity);
+        let accepted = self.people.is_accepted(&identity);
         let Some(link) = self.links.get_mut(&id) else { return Ok(batch) };
         let mut bytes = 0;
         let mut after = None;
@@ -201,156 +204,6 @@ impl Mesh {
             }
         }
     }
-
-    /// A peer says what became of an envelope.
-    pub(crate) fn acked<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        id: LinkId,
-        ack: &Ack,
-    ) -> Result<(), R::Error> {
-        let Some(link) = self.links.get_mut(&id) else { return Ok(()) };
-        let peer = link.peer.identity;
-        // req: GSP-15
-        let Some(unacked) = link.unacked.remove(&ack.id) else { return Ok(()) };
-        link.unacked_bytes -= unacked.len;
-        link.owes_since = (!link.unacked.is_empty()).then_some(step.now.mono);
-        if let Handing::Spread { .. } = unacked.handing {
-            let acknowledged = !matches!(ack.result, AckResult::Refused(_));
-            self.spread_answered(ack.id, acknowledged.then_some(id));
-        }
-        self.serve_stalled(id);
-        match (ack.result, unacked.handing) {
-            (AckResult::Stored | AckResult::Duplicate, _) => self.handed(step, peer, ack, unacked),
-            (AckResult::Refused(reason), Handing::Direct) => {
-                self.refused(step, id, ack, unacked.purpose, reason)
-            }
-            (AckResult::Refused(reason), Handing::Spread { .. }) => {
-                self.spread_refused(step, id, ack, unacked.purpose, reason)
-            }
-        }
-    }
-
-    fn handed<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        peer: IdentityKey,
-        ack: &Ack,
-        unacked: Unacked,
-    ) -> Result<(), R::Error> {
-        let envelope_id = ack.id;
-        step.write(Write::HandedOver { peer, envelope_id });
-        if let (Handing::Spread { ttl }, AckResult::Stored) = (unacked.handing, ack.result)
-            && let Some(held) = step.envelope(&envelope_id)?
-            && held.ttl > ttl
-        {
-            // req: CAR-05
-            step.write(Write::SetTtl { envelope_id, ttl });
-        }
-        let message_id = match (unacked.purpose, unacked.handing) {
-            (Purpose::Message(message_id), _) => message_id,
-            // Nobody else needs it any more.
-            (Purpose::Receipt, Handing::Direct) => return self.purge_own(step, envelope_id),
-            (Purpose::Receipt | Purpose::Carried, _) => return Ok(()),
-        };
-        if unacked.handing == Handing::Direct {
-            self.direct_first_for(envelope_id, step.now.mono);
-        }
-        let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
-        if DeliveryState::of(&message).is_final() {
-            return Ok(());
-        }
-        self.try_after_ack(step, &message);
-        let first = !message.evidence.iter().any(
-            |evidence| matches!(evidence, Evidence::Handed { peer: other, .. } if *other == peer),
-        );
-        if first {
-            let evidence = Evidence::Handed { peer, at: step.now.wall };
-            self.add_evidence(step, &mut message, evidence);
-        }
-        Ok(())
-    }
-
-    fn refused<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        id: LinkId,
-        ack: &Ack,
-        purpose: Purpose,
-        reason: RefusalReason,
-    ) -> Result<(), R::Error> {
-        let Some(link) = self.links.get_mut(&id) else { return Ok(()) };
-        if matches!(reason, RefusalReason::Busy | RefusalReason::Quota) {
-            link.retry_at = Some(retry_at(step.now.mono, ack));
-            link.backlog = true;
-            return Ok(());
-        }
-        // It goes out again with the next link, the next proof of a mailbox, the
-        // next card or the next timed try.
-        link.aside.insert(ack.id);
-        match (reason, purpose) {
-            (RefusalReason::UnknownKey, Purpose::Message(message_id)) => {
-                self.consider_one(step, &message_id, Cause::Refused)?;
-            }
-            // A receipt is never sealed again (DLV-14).
-            (RefusalReason::UnknownKey | RefusalReason::Malformed, Purpose::Receipt) => {
-                self.drop_envelope(step, ack.id);
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// Somebody does not carry an envelope. Whatever they say about its contents
-    /// counts for nothing: they cannot know.
-    fn spread_refused<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        id: LinkId,
-        ack: &Ack,
-        purpose: Purpose,
-        reason: RefusalReason,
-    ) -> Result<(), R::Error> {
-        let Some(contact) = self.links.get(&id).map(|link| link.peer.identity) else {
-            return Ok(());
-        };
-        match (reason, purpose) {
-            (RefusalReason::Busy | RefusalReason::Quota, _) => {
-                self.spread_later(id, ack.id, retry_at(step.now.mono, ack));
-            }
-            (RefusalReason::Expired, Purpose::Message(message_id)) => {
-                let offset_ms = offset_ms(ack.now, step.now.wall);
-                step.ready.events.push(Event::ClockDiffers { contact, offset_ms });
-                self.seal_for_clock(step, &message_id, &ack.id, ack.now)?;
-            }
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// They asked to be left alone as a stranger; now they have accepted us.
-    pub(crate) fn let_links_take_again(&mut self, identity: &IdentityKey) {
-        for link in self.links.values_mut().filter(|link| link.peer.identity == *identity) {
-            link.retry_at = None;
-        }
-    }
-
-    /// Whatever is held for this contact may be handed over from now on, also what
-    /// was set aside.
-    pub(crate) fn look_again_for(&mut self, identity: &IdentityKey) {
-        for link in self.links.values_mut().filter(|link| link.peer.identity == *identity) {
-            link.look_again();
-        }
-    }
-}
-
-/// When a refusal's hint says to come again.
-fn retry_at(now: MonoMillis, ack: &Ack) -> MonoMillis {
-    let seconds = match ack.retry_after_s {
-        0 => RETRY_AFTER_S,
-        hint => hint.min(RETRY_AFTER_S_MAX),
-    };
-    now + Duration::from_secs(u64::from(seconds))
 }
 
 impl Link {
@@ -390,5 +243,13 @@ impl Link {
         };
         let msg = Msg { ttl, stamp, envelope: EnvelopeBytes::from(&held.envelope) };
         step.ready.links.push(LinkAction::Send(self.id, Frame::Msg(msg)));
+    }
+
+    /// Takes off what the peer has answered, if it was handed over.
+    pub(crate) fn answered(&mut self, id: &EnvelopeId, now: MonoMillis) -> Option<Unacked> {
+        let unacked = self.unacked.remove(id)?;
+        self.unacked_bytes -= unacked.len;
+        self.owes_since = (!self.unacked.is_empty()).then_some(now);
+        Some(unacked)
     }
 }

@@ -4,8 +4,8 @@ use core::net::SocketAddr;
 
 use tortalk_model::InstanceId;
 
+use super::{Link, Links};
 use crate::input::Visibility;
-use crate::links::Link;
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::{Audience, Dial};
@@ -24,6 +24,37 @@ pub(crate) enum By {
     Hand,
 }
 
+impl Links {
+    /// The link with this instance, one over Tor left out: that is no reason not to link here,
+    /// where it is faster.
+    fn near(&self, instance_id: InstanceId) -> Option<&Link> {
+        let mut links = self.values().filter(|link| !link.is_over_tor());
+        links.find(|link| link.peer.instance_id == instance_id)
+    }
+
+    pub(crate) fn dialled<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        address: SocketAddr,
+        reached: bool,
+    ) {
+        self.dials.ended(address);
+        if !reached {
+            // They may reach us where we cannot reach them: let them hear us.
+            self.beacons.extra(step.now.mono);
+        }
+    }
+
+    /// A dial has ended because nobody there has shown that they are a contact. One whose
+    /// program has no way to do so, or who shows themselves to others this time, can dial us.
+    pub(crate) fn unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
+        self.dials.ended(address);
+        if self.dials.unrecognised(address, step.now.mono) {
+            self.beacons.extra(step.now.mono);
+        }
+    }
+}
+
 impl Mesh {
     pub(crate) fn heard<R: Read>(
         &mut self,
@@ -35,7 +66,7 @@ impl Mesh {
         if self.config.visibility == Visibility::Nobody {
             return;
         }
-        let is_linked = self.near(instance_id).is_some();
+        let is_linked = self.links.near(instance_id).is_some();
         if is_linked {
             self.links.dials.lives_at(instance_id, address);
         }
@@ -67,39 +98,13 @@ impl Mesh {
         }
         // Who answered at this address last time may be linked still, perhaps
         // over a link that they dialled.
-        let linked =
-            self.links.dials.who_answered(&address).is_some_and(|who| self.near(who).is_some());
+        let linked = self
+            .links
+            .dials
+            .who_answered(&address)
+            .is_some_and(|who| self.links.near(who).is_some());
         if !linked {
             self.dial(step, address, by);
-        }
-    }
-
-    /// The link with this instance, one over Tor left out: that is no reason not to link here,
-    /// where it is faster.
-    fn near(&self, instance_id: InstanceId) -> Option<&Link> {
-        let mut links = self.links.values().filter(|link| !link.is_over_tor());
-        links.find(|link| link.peer.instance_id == instance_id)
-    }
-
-    pub(crate) fn dialled<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        address: SocketAddr,
-        reached: bool,
-    ) {
-        self.links.dials.ended(address);
-        if !reached {
-            // They may reach us where we cannot reach them: let them hear us.
-            self.links.beacons.extra(step.now.mono);
-        }
-    }
-
-    /// A dial has ended because nobody there has shown that they are a contact. One whose
-    /// program has no way to do so, or who shows themselves to others this time, can dial us.
-    pub(crate) fn unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
-        self.links.dials.ended(address);
-        if self.links.dials.unrecognised(address, step.now.mono) {
-            self.links.beacons.extra(step.now.mono);
         }
     }
 
@@ -112,13 +117,13 @@ impl Mesh {
     /// Dials those whose links have just ended where they were. To them these links may seem
     /// good still, so that they do not answer a beacon with a dial.
     // req: DSC-38
-    pub(crate) fn look_for_the_lost<R: Read>(&mut self, step: &mut Step<'_, R>) {
+    pub(super) fn look_for_the_lost<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         if self.config.visibility == Visibility::Nobody || !self.links.beacons.is_address_new(now) {
             return;
         }
         for (who, address) in self.links.dials.take_lost(now) {
-            if self.near(who).is_none() {
+            if self.links.near(who).is_none() {
                 self.dial(step, address, By::Hint);
             }
         }

@@ -15,10 +15,10 @@ use tortalk_keys::card::Card;
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_model::limits::{DIALS_IN_FLIGHT_MAX, ONION_CLIENTS_MAX};
-use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_model::{IdentityKey, MonoMillis, Now};
 
+use super::{Link, Links};
 use crate::input::Visibility;
-use crate::links::Link;
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::{Access, OnionDial};
@@ -49,6 +49,9 @@ pub(crate) struct Onions {
 }
 
 type Client = (u64, [u8; 32]);
+/// Whether a key of a contact is valid now. That goes by the clocks of relays, too, of which
+/// links know nothing.
+type CanSeal = fn(&Mesh, &IdentityKey, Now) -> bool;
 
 impl Onions {
     /// Begins with the service that our card names.
@@ -66,8 +69,41 @@ impl Onions {
     }
 
     /// Dials over Tor that are in progress.
-    pub(crate) fn dials_in_flight(&self) -> usize {
+    pub(super) fn dials_in_flight(&self) -> usize {
         self.dials.in_flight()
+    }
+}
+
+impl Links {
+    /// There is a link with somebody, who need not be dialled then.
+    pub(super) fn linked_with(&mut self, contact: &IdentityKey) {
+        self.onions.wanted.look_at(contact);
+    }
+
+    /// A service may be dialled sooner than it seemed: whoever names it is looked at anew.
+    fn look_at_service(&mut self, public: &Service) {
+        let Onions { services, wanted, .. } = &mut self.onions;
+        let theirs = services.iter().filter(|(_, service)| *service == public);
+        theirs.for_each(|(contact, _)| wanted.look_at(contact));
+    }
+
+    /// Tor has stored a descriptor of our onion service: contacts can find it.
+    pub(crate) fn onion_up(&mut self, own: OnionAddress) {
+        self.onions.own = Some(own);
+    }
+
+    /// Who may open our service is others now, perhaps.
+    pub(super) const fn look_at_access(&mut self) {
+        self.onions.access_changed = true;
+    }
+
+    fn has_no_room_for_dials(&self) -> bool {
+        let all = self.dials.in_flight() + self.onions.dials_in_flight();
+        self.onions.dials.is_full() || all >= DIALS_IN_FLIGHT_MAX
+    }
+
+    fn is_linked(&self, identity: &IdentityKey) -> bool {
+        self.values().any(|link| link.peer.identity == *identity)
     }
 }
 
@@ -76,28 +112,9 @@ impl Mesh {
     /// them, if they are a contact: strangers, of whom there may be any number, are not even
     /// remembered.
     fn want_link(&mut self, contact: IdentityKey, tries: u8) {
-        if self.is_accepted(&contact) {
+        if self.people.is_accepted(&contact) {
             self.links.onions.wanted.add(contact, tries);
         }
-    }
-
-    /// There is a link with somebody, who need not be dialled then.
-    pub(crate) fn linked_with(&mut self, contact: &IdentityKey) {
-        self.links.onions.wanted.look_at(contact);
-    }
-
-    /// A service may be dialled sooner than it seemed: whoever names it is looked at anew.
-    fn look_at_service(&mut self, public: &Service) {
-        let Onions { services, wanted, .. } = &mut self.links.onions;
-        let theirs = services.iter().filter(|(_, service)| *service == public);
-        theirs.for_each(|(contact, _)| wanted.look_at(contact));
-    }
-
-    /// Tor has stored a descriptor of our onion service: contacts can find it.
-    // req: TOR-43
-    pub(crate) fn onion_up<R: Read>(&mut self, step: &mut Step<'_, R>, own: OnionAddress) {
-        self.links.onions.own = Some(own);
-        self.refresh_own_cards(step);
     }
 
     /// Whether contacts can be dialled over Tor from now on; comes again when Tor was away.
@@ -117,27 +134,27 @@ impl Mesh {
     pub(crate) fn onion_dialled<R: Read>(&mut self, step: &Step<'_, R>, dial: &OnionDial) {
         self.links.onions.dials.ended(&dial.public);
         // Whoever else has answered there is not whom we looked for.
-        if !self.is_linked(&dial.contact) {
+        if !self.links.is_linked(&dial.contact) {
             self.links.onions.dials.failed(&dial.public, step.now.mono, &mut *self.entropy);
         }
-        self.look_at_service(&dial.public);
+        self.links.look_at_service(&dial.public);
     }
 
     /// A link that we dialled over Tor ends for a fault of the protocol.
-    pub(crate) fn onion_at_fault(&mut self, contact: &IdentityKey, now: MonoMillis) {
+    pub(super) fn onion_at_fault(&mut self, contact: &IdentityKey, now: MonoMillis) {
         if let Some(OnionAddress { public, .. }) = self.onion_of(contact) {
             self.links.onions.dials.failed(&public, now, &mut *self.entropy);
         }
     }
 
     /// The last link with somebody has ended.
-    pub(crate) fn unlinked_from(&mut self, gone: &Link) {
+    pub(super) fn unlinked_from(&mut self, gone: &Link) {
         let contact = gone.peer.identity;
         if !gone.at_fault
             && let Some(OnionAddress { public, .. }) = self.onion_of(&contact)
         {
             self.links.onions.dials.was_good(&public);
-            self.look_at_service(&public);
+            self.links.look_at_service(&public);
         }
         // Nobody hears a beacon there: whoever has dialled does it again.
         let again = gone.is_over_tor() && gone.role == Role::Initiator;
@@ -192,7 +209,7 @@ impl Mesh {
 
     /// A contact may open our service by another key now, or not any more, perhaps.
     fn note_client(&mut self, contact: IdentityKey) {
-        let known = self.people.get(&contact).filter(|_| self.is_accepted(&contact));
+        let known = self.people.get(&contact).filter(|_| self.people.is_accepted(&contact));
         let client = known.and_then(|known| {
             let card = known.card.as_ref()?;
             Some((card.seq(), card.contact()?.onion.as_ref()?.client_auth))
@@ -204,13 +221,12 @@ impl Mesh {
         self.links.onions.access_changed |= before != client;
     }
 
-    /// Who may open our service is others now, perhaps.
-    pub(crate) const fn look_at_access(&mut self) {
-        self.links.onions.access_changed = true;
-    }
-
     /// Says what follows for onion services from what has happened.
-    pub(crate) fn serve_onions<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+    pub(crate) fn serve_onions<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        can_seal: CanSeal,
+    ) -> Result<(), R::Error> {
         if core::mem::take(&mut self.links.onions.access_changed) {
             let access = self.access();
             // req: TOR-44
@@ -223,10 +239,10 @@ impl Mesh {
             for contact in self.links.onions.wanted.take_changed() {
                 self.look_when_to_dial(&contact);
             }
-            while !self.has_no_room_for_dials()
+            while !self.links.has_no_room_for_dials()
                 && let Some(contact) = self.links.onions.wanted.next(step.now.mono)
             {
-                self.dial_over_tor(step, contact)?;
+                self.dial_over_tor(step, contact, can_seal)?;
             }
         }
         self.links.onions.wanted.all_is_stored();
@@ -235,7 +251,7 @@ impl Mesh {
 
     /// When somebody may be dialled who is to be.
     pub(crate) fn onions_deadline(&self) -> Option<MonoMillis> {
-        if !self.dials_over_tor() || self.has_no_room_for_dials() {
+        if !self.dials_over_tor() || self.links.has_no_room_for_dials() {
             return None;
         }
         self.links.onions.wanted.deadline()
@@ -245,17 +261,12 @@ impl Mesh {
         self.links.onions.tor_works && self.config.visibility != Visibility::Nobody
     }
 
-    fn has_no_room_for_dials(&self) -> bool {
-        let all = self.links.dials.in_flight() + self.links.onions.dials_in_flight();
-        self.links.onions.dials.is_full() || all >= DIALS_IN_FLIGHT_MAX
-    }
-
     /// Finds out when somebody who is to be dialled may be, if at all.
     fn look_when_to_dial(&mut self, contact: &IdentityKey) {
         // req: TOR-47
         let onion = self.onion_of(contact);
         // req: TOR-48
-        match onion.filter(|_| !self.is_linked(contact)) {
+        match onion.filter(|_| !self.links.is_linked(contact)) {
             Some(OnionAddress { public, .. }) => {
                 let from = self.links.onions.dials.next(&public);
                 self.links.onions.wanted.put_off(contact, from);
@@ -269,6 +280,7 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
         contact: IdentityKey,
+        can_seal: CanSeal,
     ) -> Result<(), R::Error> {
         let Some(OnionAddress { public, port, .. }) = self.onion_of(&contact) else {
             self.links.onions.wanted.forget(&contact);
@@ -280,7 +292,9 @@ impl Mesh {
             self.links.onions.wanted.put_off(&contact, from);
             return Ok(());
         }
-        if !self.links.onions.wanted.is_certain(&contact) && !self.waits_for(step, &contact)? {
+        if !self.links.onions.wanted.is_certain(&contact)
+            && !self.waits_for(step, &contact, can_seal)?
+        {
             self.links.onions.wanted.forget(&contact);
             return Ok(());
         }
@@ -297,20 +311,17 @@ impl Mesh {
         &self,
         step: &Step<'_, R>,
         contact: &IdentityKey,
+        can_seal: CanSeal,
     ) -> Result<bool, R::Error> {
         let pending = !step.store.pending_for(contact, None, 1)?.is_empty();
         Ok(pending
-            || !self.can_seal(contact, step.now)
+            || !can_seal(self, contact, step.now)
                 && !step.store.unfinished(Some(contact))?.is_empty())
-    }
-
-    fn is_linked(&self, identity: &IdentityKey) -> bool {
-        self.links.values().any(|link| link.peer.identity == *identity)
     }
 
     /// The onion service in an accepted contact's newest card.
     fn onion_of(&self, contact: &IdentityKey) -> Option<OnionAddress> {
-        let known = self.people.get(contact).filter(|_| self.is_accepted(contact))?;
+        let known = self.people.get(contact).filter(|_| self.people.is_accepted(contact))?;
         known.card.as_ref()?.contact()?.onion.clone()
     }
 

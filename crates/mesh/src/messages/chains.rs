@@ -9,6 +9,7 @@ use tortalk_model::limits::{
 use tortalk_model::{ChainId, IdentityKey, Now, UnixMillis};
 use tortalk_seal::{Body, OpenedMessage, ResendRequest, SignedMessage};
 
+use super::Messages;
 use crate::clocks::has_passed;
 use crate::delivery::{Cause, DeliveryState};
 use crate::mesh::Mesh;
@@ -34,6 +35,29 @@ fn may_go_again(now: Now, message: &OutgoingMessage) -> bool {
         None => message.written_at.saturating_add(RESEAL_FOR),
     };
     now.wall <= until
+}
+
+impl Messages {
+    /// The first number, from `from` on, of what may still go out again: numbers grow with time.
+    fn first_of_late<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        contact: &IdentityKey,
+        from: u64,
+        next: u64,
+    ) -> Result<u64, R::Error> {
+        let (mut low, mut high) = (from, next.max(from));
+        while low < high {
+            let middle = low + (high - low) / 2;
+            let mut is_late = false;
+            for id in step.store.written(contact, middle, middle)? {
+                let message = step.outgoing(&id)?;
+                is_late |= message.is_some_and(|message| may_go_again(step.now, &message));
+            }
+            if is_late { high = middle } else { low = middle + 1 }
+        }
+        Ok(low)
+    }
 }
 
 impl Mesh {
@@ -130,7 +154,7 @@ impl Mesh {
         if chain.asked_at.is_some_and(waits) {
             return Ok(());
         }
-        if !self.is_accepted(contact) || !self.can_seal(contact, step.now) {
+        if !self.people.is_accepted(contact) || !self.can_seal(contact, step.now) {
             return Ok(());
         }
         // One that is still on its way asks for no less.
@@ -186,7 +210,9 @@ impl Mesh {
         }
         let from = match next {
             // What is too old would take all the places of the answer.
-            Some(next) if to == u64::MAX => self.first_of_late(step, contact, from, next)?,
+            Some(next) if to == u64::MAX => {
+                self.messages.first_of_late(step, contact, from, next)?
+            }
             _ => from,
         };
         let (mut sent, mut had_come) = (0, 0);
@@ -215,27 +241,6 @@ impl Mesh {
             step.ready.events.push(Event::SentAgain { contact, count });
         }
         Ok(())
-    }
-
-    /// The first number, from `from` on, of what may still go out again: numbers grow with time.
-    fn first_of_late<R: Read>(
-        &self,
-        step: &Step<'_, R>,
-        contact: &IdentityKey,
-        from: u64,
-        next: u64,
-    ) -> Result<u64, R::Error> {
-        let (mut low, mut high) = (from, next.max(from));
-        while low < high {
-            let middle = low + (high - low) / 2;
-            let mut is_late = false;
-            for id in step.store.written(contact, middle, middle)? {
-                let message = step.outgoing(&id)?;
-                is_late |= message.is_some_and(|message| may_go_again(step.now, &message));
-            }
-            if is_late { high = middle } else { low = middle + 1 }
-        }
-        Ok(low)
     }
 
     fn send_once_more<R: Read>(

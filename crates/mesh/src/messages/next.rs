@@ -2,7 +2,7 @@
 //!
 //! [`next`] is the one place that decides, and all that it looks at is in [`Facts`]. It is
 //! asked again for every message that waits for a contact whenever one of these facts has
-//! changed ([`Mesh::consider`]), so that nothing waits for a timer that an event could have
+//! changed ([`Messages::consider`]), so that nothing waits for a timer that an event could have
 //! told; timers ([`Cause::Time`]) are for what no event tells. Ways are found by whoever
 //! knows them: `handover` for links, `carrying` for copies, `relays` for what is left there.
 
@@ -12,6 +12,7 @@ use tortalk_model::limits::RESEAL_FOR;
 use tortalk_model::{IdentityKey, MessageId, Now};
 use tortalk_seal::BodyType;
 
+use super::Messages;
 use crate::delivery::{Cause, DeliveryState};
 use crate::mesh::Mesh;
 use crate::read::Read;
@@ -123,7 +124,7 @@ pub(crate) struct Considering {
 
 impl Considering {
     /// Whether nothing is left to be considered.
-    pub(crate) fn is_over(&self) -> bool {
+    pub(super) fn is_over(&self) -> bool {
         self.contacts.is_empty() && !self.everybody && self.queue.is_empty()
     }
 
@@ -143,15 +144,17 @@ impl Considering {
     }
 }
 
-impl Mesh {
+impl Messages {
     /// Something has changed about a contact: what waits for them is looked at before the next
     /// commit.
     pub(crate) fn consider(&mut self, contact: &IdentityKey, cause: Cause) {
-        let known = self.messages.considering.contacts.entry(*contact).or_insert(cause);
+        let known = self.considering.contacts.entry(*contact).or_insert(cause);
         *known = cause.max(*known);
-        self.messages.receipts.look_at(contact);
+        self.receipts.look_at(contact);
     }
+}
 
+impl Mesh {
     /// As above for all contacts: a clock was set, or this node has started.
     pub(crate) fn consider_everybody(&mut self) {
         self.messages.considering.everybody = true;
@@ -183,7 +186,7 @@ impl Mesh {
     }
 
     /// As [`Mesh::take_next_step`], for the message of this name if there is one.
-    pub(crate) fn consider_one<R: Read>(
+    pub(super) fn consider_one<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message_id: &MessageId,
@@ -196,13 +199,13 @@ impl Mesh {
     }
 
     /// Takes the next step for one message.
-    pub(crate) fn take_next_step<R: Read>(
+    pub(super) fn take_next_step<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: OutgoingMessage,
         cause: Cause,
     ) -> Result<(), R::Error> {
-        let held = self.held_for(step, &message)?;
+        let held = self.messages.held_for(step, &message)?;
         let next = next(self.facts(step.now, &message, held.as_ref(), cause));
         match next {
             Next::End => return self.stop_trying(step, &message),
@@ -250,7 +253,7 @@ impl Mesh {
         if is_over(now, message) && self.clock.is_steady(now) {
             return Efforts::Over;
         }
-        if !self.is_accepted(&message.contact) {
+        if !self.people.is_accepted(&message.contact) {
             return Efforts::Paused;
         }
         Efforts::Full

@@ -1,17 +1,23 @@
-//! Telling senders what arrived: many ids in one receipt.
+//! Telling senders what arrived: many ids in one receipt; and what recipients tell us.
 
 use core::time::Duration;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use tortalk_keys::card::Card;
+use tortalk_model::hash::{self, label};
 use tortalk_model::limits::RECEIPT_IDS_MAX;
-use tortalk_model::{ChainId, IdentityKey, MonoMillis, Nonce, entropy};
-use tortalk_seal::{Body, Draft, ReceiptEntry, SignedMessage};
+use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Nonce, entropy};
+use tortalk_seal::{Body, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage};
 
-use crate::mesh::Mesh;
+use super::Messages;
+use crate::delivery::{DeliveryState, proof_of};
+use crate::mesh::{CommandResult, Mesh};
 use crate::read::Read;
+use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
-use crate::write::{Purpose, Write};
+use crate::write::{Evidence, Purpose, Write};
 
 /// Receipts that wait for a contact's key; beyond that a duplicate brings them
 /// back.
@@ -44,7 +50,7 @@ impl Receipts {
     }
 
     /// The same of everybody.
-    pub(crate) const fn look_at_all(&mut self) {
+    pub(super) const fn look_at_all(&mut self) {
         self.all_at = MonoMillis(0);
     }
 
@@ -65,12 +71,29 @@ impl Receipts {
     }
 }
 
+impl Messages {
+    /// Notes that the sender is to have a receipt, if its body is one to confirm;
+    /// made at the end of the batch.
+    pub(crate) fn confirm(&mut self, opened: &OpenedMessage) {
+        // req: DLV-11, SEA-37
+        if !is_confirmed(opened.body()) {
+            return;
+        }
+        let entry = ReceiptEntry {
+            message_id: opened.message_id(),
+            signed_hash: opened.signed_hash(),
+            kind: ReceiptKind::Delivered,
+        };
+        self.receipts.add(opened.sender(), entry);
+    }
+}
+
 impl Mesh {
     /// Seals everything that is due, each contact's receipts together.
     pub(crate) fn make_receipts<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for contact in self.messages.receipts.take_changed(step.now.mono) {
             // req: DLV-07
-            if !self.is_accepted(&contact) {
+            if !self.people.is_accepted(&contact) {
                 self.messages.receipts.forget(&contact);
                 continue;
             }
@@ -134,4 +157,85 @@ impl Mesh {
         };
         SignedMessage::sign(&self.keyring.identity, draft).ok()
     }
+
+    pub(crate) fn take_receipts<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        opened: &OpenedMessage,
+        entries: &[ReceiptEntry],
+    ) -> Result<(), R::Error> {
+        let proof = proof_of(opened);
+        // What an entry adds has to be known to those after it.
+        let mut messages = BTreeMap::new();
+        for entry in entries {
+            if let Entry::Vacant(place) = messages.entry(entry.message_id)
+                && let Some(message) = step.outgoing(&entry.message_id)?
+            {
+                place.insert((DeliveryState::of(&message), message));
+            }
+            let Some((_, message)) = messages.get_mut(&entry.message_id) else { continue };
+            let hash = hash::labelled(label::SIGNED_HASH, &[&message.signed]);
+            // A receipt of anybody but the recipient, or for other words, is no
+            // evidence.
+            // req: DLV-05
+            if message.contact != opened.sender() {
+                continue;
+            }
+            // req: DLV-06
+            if hash != *entry.signed_hash.as_bytes() {
+                continue;
+            }
+            let said = |evidence: &Evidence| match evidence {
+                Evidence::Receipt { kind, .. } => *kind == entry.kind,
+                _ => false,
+            };
+            if message.evidence.iter().any(said) {
+                continue;
+            }
+            // req: DLV-13
+            let proof = Arc::clone(&proof);
+            let evidence = Evidence::Receipt { kind: entry.kind, at: step.now.wall, proof };
+            message.evidence.push(evidence.clone());
+            let message_id = entry.message_id;
+            step.write(Write::AddEvidence { message_id, evidence });
+            self.relays.note_purges(step, &message_id)?;
+        }
+        for (message_id, (before, message)) in messages {
+            let state = DeliveryState::of(&message);
+            if state != before {
+                self.stop_trying(step, &message)?;
+                step.state_changed(message_id, message.contact, state);
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn mark_read<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message_id: MessageId,
+    ) -> Result<CommandResult, R::Error> {
+        let Some(message) = step.incoming(&message_id)? else {
+            return Ok(Err(CommandError::NoSuchMessage));
+        };
+        if message.read {
+            return Ok(Ok(Outcome::Done));
+        }
+        step.write(Write::MarkRead(message_id));
+        // req: DLV-10
+        if self.config.read_receipts && is_confirmed(&message.body) {
+            let kind = ReceiptKind::Read;
+            let signed_hash = message.signed_hash;
+            self.messages
+                .receipts
+                .add(message.contact, ReceiptEntry { message_id, signed_hash, kind });
+        }
+        Ok(Ok(Outcome::Done))
+    }
+}
+
+/// Whether a contact gets a receipt for it. A request of somebody who is a contact
+/// already gets no acceptance that would be one.
+fn is_confirmed(body: &Body) -> bool {
+    body.wants_receipt() || matches!(body, Body::ContactRequest { .. })
 }

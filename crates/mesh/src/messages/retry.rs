@@ -6,6 +6,7 @@ use core::time::Duration;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, TTL_AGAIN};
 use tortalk_model::{MessageId, Now, UnixMillis};
 
+use super::Messages;
 use crate::clocks::STEADY_FOR;
 use crate::delivery::{Cause, DeliveryState, is_acknowledged};
 use crate::mesh::{CommandResult, Mesh};
@@ -34,9 +35,41 @@ const fn wait_after(attempts: u32) -> Duration {
     }
 }
 
+impl Messages {
+    pub(super) fn held_for<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        message: &OutgoingMessage,
+    ) -> Result<Option<HeldEnvelope>, R::Error> {
+        match message.envelope_id {
+            Some(id) => step.envelope(&id),
+            None => Ok(None),
+        }
+    }
+
+    /// A peer has stored the message: from now on the tries count.
+    pub(super) fn try_after_ack<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+    ) {
+        let (message_id, attempts) = (message.message_id, message.attempts);
+        // A later acknowledgement, of a carrier perhaps, puts nothing off.
+        // req: GSP-19
+        let at = step.now.wall.saturating_add(wait_after(attempts));
+        let at = message.next_try.map_or(at, |before| at.min(before));
+        self.note_due(Some(at));
+        step.write(Write::NextTry { message_id, attempts, at: Some(at) });
+    }
+
+    pub(super) fn note_due(&mut self, at: Option<UnixMillis>) {
+        self.next_due = [self.next_due, at].into_iter().flatten().min();
+    }
+}
+
 impl Mesh {
     /// Tries again what has had no receipt for long (GSP-19).
-    pub(crate) fn try_again<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+    pub(super) fn try_again<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.wall;
         if self.messages.next_due.is_none_or(|due| now < due) {
             return Ok(());
@@ -56,7 +89,7 @@ impl Mesh {
     }
 
     /// A message's time has come: does what is next, and says when its time comes again.
-    pub(crate) fn spend_try<R: Read>(
+    pub(super) fn spend_try<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         mut message: OutgoingMessage,
@@ -74,7 +107,7 @@ impl Mesh {
             (Next::GoRound, Some(held)) => {
                 let envelope_id = held.envelope.id();
                 step.write(Write::HandOverAgain { peer: contact, envelope_id });
-                self.look_again_for(&contact);
+                self.links.look_again_for(&contact);
                 self.spread_again(step, &held);
                 self.leave_at_all_relays(&held, step.now.mono);
                 Some(held)
@@ -89,45 +122,19 @@ impl Mesh {
         if over {
             at = at.min(now.saturating_add(STEADY_FOR));
         }
-        self.note_due(Some(at));
+        self.messages.note_due(Some(at));
         step.write(Write::NextTry { message_id, attempts, at: Some(at) });
         Ok(())
     }
 
     /// Everything was tried for 90 days.
-    pub(crate) fn not_confirmed<R: Read>(
+    pub(super) fn not_confirmed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
     ) -> Result<(), R::Error> {
         let evidence = Evidence::GaveUp { at: step.now.wall };
         self.end_with(step, message, evidence, DeliveryState::NotConfirmed)
-    }
-
-    pub(crate) fn held_for<R: Read>(
-        &self,
-        step: &Step<'_, R>,
-        message: &OutgoingMessage,
-    ) -> Result<Option<HeldEnvelope>, R::Error> {
-        match message.envelope_id {
-            Some(id) => step.envelope(&id),
-            None => Ok(None),
-        }
-    }
-
-    /// A peer has stored the message: from now on the tries count.
-    pub(crate) fn try_after_ack<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        message: &OutgoingMessage,
-    ) {
-        let (message_id, attempts) = (message.message_id, message.attempts);
-        // A later acknowledgement, of a carrier perhaps, puts nothing off.
-        // req: GSP-19
-        let at = step.now.wall.saturating_add(wait_after(attempts));
-        let at = message.next_try.map_or(at, |before| at.min(before));
-        self.note_due(Some(at));
-        step.write(Write::NextTry { message_id, attempts, at: Some(at) });
     }
 
     /// When a message that nobody has acknowledged is to be looked at, by our
@@ -143,7 +150,7 @@ impl Mesh {
     /// When a message that went into another envelope is tried again: no later than
     /// before, if somebody has acknowledged it.
     // req: GSP-19
-    pub(crate) fn try_after_sealing(
+    pub(super) fn try_after_sealing(
         &self,
         now: Now,
         message: &OutgoingMessage,
@@ -158,7 +165,7 @@ impl Mesh {
 
     /// When an envelope that nobody confirmed is to be replaced, by our clock; its
     /// own expiry is by the contact's.
-    pub(crate) fn replace_at(&self, now: Now, held: &HeldEnvelope) -> UnixMillis {
+    pub(super) fn replace_at(&self, now: Now, held: &HeldEnvelope) -> UnixMillis {
         let theirs = held.envelope.header().expires_at.saturating_sub(LIFE_LEFT_MIN);
         let offset_ms = self.their_offset_ms(&held.contact, now);
         let ours = UnixMillis(theirs.0.saturating_add_signed(offset_ms.saturating_neg()));
@@ -191,7 +198,7 @@ impl Mesh {
         let all = step.store.due(UnixMillis(u64::MAX), usize::MAX)?;
         for message_id in all.iter().skip(in_time) {
             let Some(message) = step.outgoing(message_id)? else { continue };
-            let held = self.held_for(step, &message)?;
+            let held = self.messages.held_for(step, &message)?;
             let at = if is_acknowledged(&message) {
                 now.saturating_add(wait_after(message.attempts))
             } else {
@@ -199,7 +206,7 @@ impl Mesh {
             };
             let (message_id, attempts) = (message.message_id, message.attempts);
             step.write(Write::NextTry { message_id, attempts, at: Some(at) });
-            self.note_due(Some(at));
+            self.messages.note_due(Some(at));
         }
         Ok(())
     }
@@ -240,7 +247,7 @@ impl Mesh {
         let message_id = message.message_id;
         step.write(Write::AddEvidence { message_id, evidence });
         self.stop_trying(step, message)?;
-        self.state_changed(step, message_id, message.contact, state);
+        step.state_changed(message_id, message.contact, state);
         Ok(())
     }
 
@@ -269,10 +276,6 @@ impl Mesh {
         if held.ttl < TTL_AGAIN {
             step.write(Write::SetTtl { envelope_id, ttl: TTL_AGAIN });
         }
-        self.may_be_copied_again(envelope_id);
-    }
-
-    pub(crate) fn note_due(&mut self, at: Option<UnixMillis>) {
-        self.messages.next_due = [self.messages.next_due, at].into_iter().flatten().min();
+        self.carrying.may_be_copied_again(envelope_id);
     }
 }

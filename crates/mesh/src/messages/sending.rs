@@ -15,11 +15,11 @@ use tortalk_seal::{Body, Draft, SignedMessage, seal_with};
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
 use crate::messages::ahead::Ahead;
-use crate::people::contacts::Known;
+use crate::people::Known;
 use crate::read::Read;
-use crate::ready::{CommandError, Event, Outcome};
+use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
-use crate::write::{Evidence, HeldEnvelope, OutgoingMessage, Purpose, Standing, Write};
+use crate::write::{HeldEnvelope, OutgoingMessage, Purpose, Standing, Write};
 
 impl Mesh {
     pub(crate) fn send_text<R: Read>(
@@ -36,7 +36,7 @@ impl Mesh {
         }
         match self.people.get(&to).map(|known| known.contact.standing) {
             Some(Standing::Accepted) => {}
-            Some(Standing::Blocked) if self.ended(&to).is_some() => {
+            Some(Standing::Blocked) if self.people.ended(&to).is_some() => {
                 return Err(CommandError::GivenUp);
             }
             Some(Standing::Blocked) => return Err(CommandError::Blocked),
@@ -103,20 +103,20 @@ impl Mesh {
         let held = self.seal_to_contact(step, &to, &signed, Purpose::Message(message_id));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
         message.next_try = Some(self.next_look(step.now, held.as_ref()));
-        self.note_due(message.next_try);
+        self.messages.note_due(message.next_try);
         let state = DeliveryState::of(&message);
         step.write(Write::PutOutgoing(Box::new(message)));
-        self.state_changed(step, message_id, to, state);
+        step.state_changed(message_id, to, state);
         match held {
             Some(held) => self.hold(step, held),
             // Their newest card may be there.
-            None => self.read_drop_soon(to),
+            None => self.relays.read_drop_soon(to),
         }
         Some((message_id, state))
     }
 
     /// Seals to a contact's newest valid key, if there is one.
-    pub(crate) fn seal_to_contact<R: Read>(
+    pub(super) fn seal_to_contact<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         to: &IdentityKey,
@@ -127,7 +127,7 @@ impl Mesh {
     }
 
     /// As above; with `clock` the expiry is for somebody else's clock.
-    pub(crate) fn seal_by<R: Read>(
+    pub(super) fn seal_by<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         to: &IdentityKey,
@@ -159,13 +159,13 @@ impl Mesh {
         );
         // There may be a key by now that is erased sooner than the one that was left.
         if has_ended {
-            self.look_for_newer_key(*to);
+            self.relays.look_for_newer_key(*to);
         }
         held
     }
 
     /// Seals to the card of somebody who is no contact yet.
-    pub(crate) fn seal_to_stranger<R: Read>(
+    pub(super) fn seal_to_stranger<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         card: &Card,
@@ -185,17 +185,17 @@ impl Mesh {
     }
 
     /// Makes an envelope durable and hands it over if its recipient is linked.
-    pub(crate) fn hold<R: Read>(&mut self, step: &mut Step<'_, R>, held: HeldEnvelope) {
+    pub(super) fn hold<R: Read>(&mut self, step: &mut Step<'_, R>, held: HeldEnvelope) {
         step.write(Write::PutEnvelope(Box::new(held.clone())));
-        self.direct_first(&held, step.now.mono);
-        self.offer(step, &held);
+        self.links.direct_first(&held, step.now.mono);
+        self.links.offer(step, &held);
         self.offer_round(&held, step.now.mono);
         self.leave_at_relays(&held, step.now.mono);
     }
 
     /// Puts a message into a new envelope, the first or instead of the old one,
     /// and returns that. Without a valid key everything stays as it is.
-    pub(crate) fn seal_again<R: Read>(
+    pub(super) fn seal_again<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: OutgoingMessage,
@@ -205,7 +205,7 @@ impl Mesh {
 
     /// A carrier has refused a message's envelope because of the expiry: the message
     /// goes into one that expires by that carrier's clock.
-    pub(crate) fn seal_for_clock<R: Read>(
+    pub(super) fn seal_for_clock<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message_id: &MessageId,
@@ -252,19 +252,19 @@ impl Mesh {
         let envelope_id = held.envelope.id();
         step.write(Write::SealedIn { message_id: id, envelope_id });
         let at = Some(self.try_after_sealing(step.now, &message, &held));
-        self.note_due(at);
+        self.messages.note_due(at);
         step.write(Write::NextTry { message_id: id, attempts: message.attempts, at });
         self.hold(step, held.clone());
         if message.envelope_id.is_none() {
             message.envelope_id = Some(envelope_id);
-            self.state_changed(step, id, to, DeliveryState::of(&message));
+            step.state_changed(id, to, DeliveryState::of(&message));
         }
         Some(held)
     }
 
     /// Whether its recipient has another key or mailbox by now than this envelope
     /// is for.
-    pub(crate) fn is_outdated(&self, now: Now, held: &HeldEnvelope) -> bool {
+    pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope) -> bool {
         let known = self.people.get(&held.contact);
         let Some(card) = known.and_then(Known::any_card) else { return false };
         let kind = match known.and_then(|known| known.card.as_ref()) {
@@ -290,36 +290,9 @@ impl Mesh {
     }
 
     /// Whether a key is known to which a request to this contact can be sealed now.
-    pub(crate) fn can_ask(&self, contact: &IdentityKey, now: Now) -> bool {
+    pub(super) fn can_ask(&self, contact: &IdentityKey, now: Now) -> bool {
         let card = self.people.get(contact).and_then(Known::any_card);
         card.is_some_and(|card| card.newest_sealing_key(self.their_now(contact, now)).is_some())
-    }
-
-    /// Adds evidence to a message, and says its state where that is another one by it.
-    pub(crate) fn add_evidence<R: Read>(
-        &self,
-        step: &mut Step<'_, R>,
-        message: &mut OutgoingMessage,
-        evidence: Evidence,
-    ) {
-        let (before, message_id) = (DeliveryState::of(message), message.message_id);
-        message.evidence.push(evidence.clone());
-        step.write(Write::AddEvidence { message_id, evidence });
-        let state = DeliveryState::of(message);
-        if state != before {
-            self.state_changed(step, message_id, message.contact, state);
-        }
-    }
-
-    pub(crate) fn state_changed<R: Read>(
-        &self,
-        step: &mut Step<'_, R>,
-        message_id: MessageId,
-        contact: IdentityKey,
-        state: DeliveryState,
-    ) {
-        let at = step.now.wall;
-        step.ready.events.push(Event::StateChanged { message_id, contact, state, at });
     }
 }
 

@@ -5,7 +5,7 @@ use tortalk_keys::card::Card;
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::NAME_BYTES_MAX;
 
-use crate::mesh::Mesh;
+use super::People;
 use crate::read::Read;
 use crate::ready::{Event, Outcome};
 use crate::step::Step;
@@ -30,32 +30,11 @@ impl FreeName {
     }
 }
 
-impl Mesh {
-    /// The user's name for somebody, or their own, or the start of their key.
-    pub(crate) fn name_for(
-        &self,
-        identity: &IdentityKey,
-        wanted: &str,
-        card: Option<&Card>,
-    ) -> FreeName {
-        let from_links = || {
-            let mut links = self.links.values().filter(|link| link.peer.identity == *identity);
-            links.find_map(|link| link.card.as_ref()).map(Card::called)
-        };
-        let known = Some(wanted).filter(|name| !is_empty(name));
-        let known = known.or_else(|| card.map(Card::called).filter(|name| !is_empty(name)));
-        let known = known.or_else(|| from_links().filter(|name| !is_empty(name)));
-        match known {
-            Some(name) => self.free_name(identity, name),
-            None => FreeName { name: short(identity), wanted: None },
-        }
-    }
-
+impl People {
     /// This name, or with a number behind it where another contact has it already.
     pub(crate) fn free_name(&self, identity: &IdentityKey, wanted: &str) -> FreeName {
         let wanted = wanted.trim();
-        let is_taken =
-            |name: &str| self.people.contacts.is_taken(&tortalk_alike::name(name), identity);
+        let is_taken = |name: &str| self.contacts.is_taken(&tortalk_alike::name(name), identity);
         if !is_taken(wanted) {
             return FreeName { name: wanted.to_owned(), wanted: None };
         }
@@ -78,7 +57,7 @@ impl Mesh {
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
     ) -> bool {
-        let Some(known) = self.people.contacts.get(identity) else { return false };
+        let Some(known) = self.get(identity) else { return false };
         let contact = &known.contact;
         let is_named = contact.name.len() != SHORT || contact.name != short(identity);
         if contact.standing != Standing::Accepted || is_named {
@@ -86,18 +65,9 @@ impl Mesh {
         }
         let called = known.any_card().map(Card::called).filter(|name| !is_empty(name));
         let Some(free) = called.map(|name| self.free_name(identity, name)) else { return false };
-        self.people.contacts.call(identity, &free.name);
+        self.call(identity, &free.name);
         free.outcome(step, *identity);
         true
-    }
-
-    /// The same for everybody whose card was here before names were learnt from cards.
-    pub(crate) fn learn_names<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        for identity in self.people.contacts.keys().copied().collect::<Vec<_>>() {
-            if self.learn_name(step, &identity) {
-                self.contact_changed(step, &identity);
-            }
-        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_model::{IdentityKey, Now, RelayKey};
+use tortalk_model::{IdentityKey, Now, RelayKey, UnixMillis};
 
 use crate::clocks::{PeerClock, offset_ms};
 use crate::mesh::Mesh;
@@ -29,7 +29,7 @@ impl Mesh {
                 *latest = clock;
             }
         }
-        let contacts = linked.into_iter().filter(|(identity, _)| self.is_accepted(identity));
+        let contacts = linked.into_iter().filter(|(identity, _)| self.people.is_accepted(identity));
         let contacts = contacts.map(|(identity, clock)| (ClockOwner::Contact(identity), clock));
         let relays = self.relays.known.iter();
         let relays = relays.filter_map(|(key, relay)| Some((ClockOwner::Relay(*key), relay.up?)));
@@ -47,5 +47,23 @@ impl Mesh {
         offsets.sort_unstable();
         let (low, high) = (offsets[(offsets.len() - 1) / 2], offsets[offsets.len() / 2]);
         if low.unsigned_abs() < high.unsigned_abs() { low } else { high }
+    }
+
+    /// The moment in a contact's clock, as far as it is known (GSP-22): while we
+    /// are linked its hello goes on by a clock that nobody sets; later by ours.
+    /// Otherwise it is what all who are connected say.
+    pub(crate) fn their_now(&self, contact: &IdentityKey, now: Now) -> UnixMillis {
+        // req: GSP-38
+        if let Some(clock) = self.links.clock_shown_by(contact) {
+            return clock.now(now);
+        }
+        let offset = self.people.get(contact).and_then(|known| known.clock_offset_ms);
+        let offset = offset.unwrap_or_else(|| self.median_offset_ms(now));
+        UnixMillis(now.wall.0.saturating_add_signed(offset))
+    }
+
+    /// The contact's clock minus ours, in milliseconds.
+    pub(crate) fn their_offset_ms(&self, contact: &IdentityKey, now: Now) -> i64 {
+        offset_ms(self.their_now(contact, now), now.wall)
     }
 }

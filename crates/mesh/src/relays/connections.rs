@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use tortalk_model::limits::relay::{OTHER_RELAYS_MAX, RELAY_IDLE_AFTER};
 use tortalk_model::{MonoMillis, RelayKey};
 
-use super::Relay;
-use crate::mesh::Mesh;
+use super::{Relay, Relays};
 use crate::read::Read;
 use crate::relay::RelayAction;
 use crate::step::Step;
@@ -15,7 +14,7 @@ use crate::step::Step;
 /// An address that nobody answers at is tried for so long before another is.
 const ELSEWHERE_AFTER: Duration = Duration::from_secs(10);
 
-impl Mesh {
+impl Relays {
     /// Connects with own relays, and with as many of others as may be at a time
     /// of those that are wanted; lets go of what was not wanted for a while.
     pub(super) fn connect_relays<R: Read>(
@@ -27,7 +26,7 @@ impl Mesh {
         let mut waiting = Vec::new();
         let mut places = OTHER_RELAYS_MAX;
         let mut wake = MonoMillis(u64::MAX);
-        for (key, relay) in &mut self.relays.known {
+        for (key, relay) in &mut self.known {
             if relay.own {
                 if relay.asked.is_none() {
                     relay.connect(step);
@@ -57,18 +56,18 @@ impl Mesh {
             places += self.make_room(step, missing, &mut wake);
         }
         // Who waited longest has its turn first.
-        waiting.sort_by_key(|key| self.relays.known.get(key).map(|relay| relay.had_place_at));
+        waiting.sort_by_key(|key| self.known.get(key).map(|relay| relay.had_place_at));
         for key in waiting.iter().take(places) {
-            if let Some(relay) = self.relays.known.get_mut(key) {
+            if let Some(relay) = self.known.get_mut(key) {
                 relay.connect(step);
                 wake = wake.min(now + RELAY_IDLE_AFTER);
             }
         }
-        let leaving = &self.relays.leaving;
-        self.relays.known.retain(|key, relay| {
+        let leaving = &self.leaving;
+        self.known.retain(|key, relay| {
             relay.own || relay.asked.is_some() || wanted.contains(key) || leaving.names(key)
         });
-        self.relays.wake(wake);
+        self.wake(wake);
     }
 
     /// Takes places from relays that do nothing with them: nothing is wanted there
@@ -81,7 +80,7 @@ impl Mesh {
     ) -> usize {
         let now = step.now.mono;
         let mut room = 0;
-        for (key, relay) in &mut self.relays.known {
+        for (key, relay) in &mut self.known {
             let Some(asked) = relay.asked.filter(|_| !relay.own && room < missing) else {
                 continue;
             };

@@ -4,11 +4,9 @@ use core::time::Duration;
 
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{MailboxKey, MonoMillis, RelayKey};
-use tortalk_seal::OpenError;
-use tortalk_wire::{AckResult, RefusalReason};
 
+use super::Relays;
 use crate::mesh::Mesh;
-use crate::people::requests::Bringer;
 use crate::read::Read;
 use crate::ready::Event;
 use crate::relay::{PullEnd, RelayAction};
@@ -52,7 +50,7 @@ pub(super) enum Stream {
 
 /// What became of an envelope that was fetched.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(crate) enum Fate {
     /// Taken in, or of no use.
     Done,
     /// Nothing here opens it yet.
@@ -61,6 +59,80 @@ pub(super) enum Fate {
     NoBudget,
     /// Too many strangers wait for the user's word.
     NoPlace,
+}
+
+impl Relays {
+    /// A stream has ended; what was not acknowledged on it comes again. For how long it
+    /// lived, where it went to somebody else.
+    pub(crate) fn fetching_ended<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        why: PullEnd,
+    ) -> Option<Duration> {
+        let known = self.up(&relay)?;
+        let fetching = known.fetching.get_mut(&mailbox)?;
+        let now = step.now.mono;
+        let lived = match fetching.stream {
+            Stream::Open { since } => now.since(since),
+            _ => Duration::ZERO,
+        };
+        fetching.failures = if lived < STREAM_YOUNG { fetching.failures + 1 } else { 0 };
+        // req: RLC-11
+        let wait = match why {
+            PullEnd::Superseded => WAIT_SUPERSEDED,
+            PullEnd::NoPlace => WAIT_NO_PLACE,
+            PullEnd::Again => match fetching.failures {
+                0 => Duration::ZERO,
+                times => WAIT_MIN.saturating_mul(1 << (times - 1).min(7)).min(WAIT_MAX),
+            },
+        };
+        if why == PullEnd::NoPlace && !core::mem::replace(&mut known.full, true) {
+            step.ready.events.push(Event::RelayFull { relay });
+        }
+        fetching.stream = Stream::Waiting { until: now + wait };
+        (fetching.dealt, fetching.acknowledged) = (0, 0);
+        (why == PullEnd::Superseded).then_some(lived)
+    }
+
+    /// Something came on a stream of ours, and counts as dealt with. The envelope, if it is one
+    /// that is to be taken in.
+    pub(crate) fn fetched(
+        &mut self,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        seq: u64,
+        bytes: Vec<u8>,
+    ) -> Option<Envelope> {
+        let fetching = self.up(&relay)?.fetching.get_mut(&mailbox)?;
+        if !matches!(fetching.stream, Stream::Open { .. }) {
+            return None;
+        }
+        // All that came before is dealt with in this transaction or an earlier one.
+        fetching.dealt = fetching.dealt.max(seq);
+        // What is no envelope, or for somebody else, is of no use at any time.
+        let envelope = Envelope::parse(bytes).ok()?;
+        if envelope.header().mailbox != mailbox {
+            return None;
+        }
+        Some(envelope)
+    }
+
+    /// Says what is durable with this commit, once for each stream.
+    // req: RLY-40, RLC-12
+    pub(super) fn acknowledge_fetched<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        for key in &self.own {
+            let Some(relay) = self.known.get_mut(key) else { continue };
+            for (mailbox, fetching) in &mut relay.fetching {
+                if fetching.dealt > fetching.acknowledged {
+                    fetching.acknowledged = fetching.dealt;
+                    let (relay, mailbox, up_to) = (*key, *mailbox, fetching.dealt);
+                    step.ready.relays.push(RelayAction::Ack { relay, mailbox, up_to });
+                }
+            }
+        }
+    }
 }
 
 impl Mesh {
@@ -99,121 +171,5 @@ impl Mesh {
     /// Whether a relay of ours has no free mailbox for us.
     pub fn is_full(&self, relay: &RelayKey) -> bool {
         self.relays.known.get(relay).is_some_and(|known| known.full)
-    }
-
-    /// A stream has ended; what was not acknowledged on it comes again.
-    pub(super) fn fetching_ended<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        relay: RelayKey,
-        mailbox: MailboxKey,
-        why: PullEnd,
-    ) {
-        let Some(known) = self.relays.up(&relay) else { return };
-        let Some(fetching) = known.fetching.get_mut(&mailbox) else { return };
-        let now = step.now.mono;
-        let lived = match fetching.stream {
-            Stream::Open { since } => now.since(since),
-            _ => Duration::ZERO,
-        };
-        fetching.failures = if lived < STREAM_YOUNG { fetching.failures + 1 } else { 0 };
-        // req: RLC-11
-        let wait = match why {
-            PullEnd::Superseded => WAIT_SUPERSEDED,
-            PullEnd::NoPlace => WAIT_NO_PLACE,
-            PullEnd::Again => match fetching.failures {
-                0 => Duration::ZERO,
-                times => WAIT_MIN.saturating_mul(1 << (times - 1).min(7)).min(WAIT_MAX),
-            },
-        };
-        if why == PullEnd::NoPlace && !core::mem::replace(&mut known.full, true) {
-            step.ready.events.push(Event::RelayFull { relay });
-        }
-        fetching.stream = Stream::Waiting { until: now + wait };
-        (fetching.dealt, fetching.acknowledged) = (0, 0);
-        if why == PullEnd::Superseded {
-            self.taken_over(step, lived);
-        }
-    }
-
-    /// An envelope came on a stream of ours.
-    pub(super) fn fetched<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        relay: RelayKey,
-        mailbox: MailboxKey,
-        seq: u64,
-        bytes: Vec<u8>,
-    ) -> Result<(), R::Error> {
-        let Some(known) = self.relays.up(&relay) else { return Ok(()) };
-        let Some(fetching) = known.fetching.get_mut(&mailbox) else { return Ok(()) };
-        if !matches!(fetching.stream, Stream::Open { .. }) {
-            return Ok(());
-        }
-        // All that came before is dealt with in this transaction or an earlier one.
-        fetching.dealt = fetching.dealt.max(seq);
-        // What is no envelope, or for somebody else, is of no use at any time.
-        let Ok(envelope) = Envelope::parse(bytes) else { return Ok(()) };
-        if envelope.header().mailbox != mailbox {
-            return Ok(());
-        }
-        let fate = self.take_in_fetched(step, relay, &envelope)?;
-        self.keep_unopened(step, relay, &envelope, fate);
-        Ok(())
-    }
-
-    /// Takes an envelope in that a relay had: the checks of spec/gossip.md, section
-    /// 6, where a relay is like a contact about mailboxes for contacts and like a
-    /// stranger about the other.
-    // req: RLC-08
-    pub(super) fn take_in_fetched<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        relay: RelayKey,
-        envelope: &Envelope,
-    ) -> Result<Fate, R::Error> {
-        let for_strangers = envelope.header().mailbox == self.keyring.intro_mailbox.public();
-        let seen = step.seen(&envelope.id())?;
-        if seen && for_strangers {
-            return Ok(Fate::Done);
-        }
-        // req: RLC-09
-        if for_strangers && !self.strangers_opens.take(step.now.mono) {
-            return Ok(Fate::NoBudget);
-        }
-        let opened = match self.open(envelope) {
-            Ok(opened) => opened,
-            Err(OpenError::UnknownSuite(_) | OpenError::OtherKey) if !seen => {
-                return Ok(Fate::NoKey);
-            }
-            Err(_) => return Ok(Fate::Done),
-        };
-        // req: RLC-08
-        if !self.is_accepted(&opened.sender()) {
-            let verdict = self.take_request(step, Bringer::Relay(relay), envelope, &opened)?;
-            // There is no telling a relay to come again.
-            // req: RLC-10
-            let again = matches!(verdict.result, AckResult::Refused(RefusalReason::Quota));
-            return Ok(if again { Fate::NoPlace } else { Fate::Done });
-        }
-        // A relay cannot be told to wait. What is refused, its origin leaves there again, since
-        // no receipt comes.
-        self.deliver_from(step, envelope, &opened)?;
-        Ok(Fate::Done)
-    }
-
-    /// Says what is durable with this commit, once for each stream.
-    // req: RLY-40, RLC-12
-    pub(super) fn acknowledge_fetched<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        for key in &self.relays.own {
-            let Some(relay) = self.relays.known.get_mut(key) else { continue };
-            for (mailbox, fetching) in &mut relay.fetching {
-                if fetching.dealt > fetching.acknowledged {
-                    fetching.acknowledged = fetching.dealt;
-                    let (relay, mailbox, up_to) = (*key, *mailbox, fetching.dealt);
-                    step.ready.relays.push(RelayAction::Ack { relay, mailbox, up_to });
-                }
-            }
-        }
     }
 }

@@ -15,9 +15,9 @@ use tortalk_model::limits::relay::{
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, MonoMillis, RelayKey, UnixMillis};
 
-use super::{Left, Relay, Window};
+use super::{Left, Relay, Relays, Window};
 use crate::mesh::Mesh;
-use crate::people::contacts::Known;
+use crate::people::Known;
 use crate::read::Read;
 use crate::relay::RelayAction;
 use crate::step::Step;
@@ -89,6 +89,37 @@ impl Relay {
     }
 }
 
+impl Relays {
+    /// Something sealed by a contact has come: they are there, and their relays have a mailbox
+    /// of theirs that these may have lacked.
+    // req: RLC-16
+    pub(crate) fn is_heard_of(&mut self, contact: &IdentityKey, now: MonoMillis) {
+        self.leaving.begin_again_for(contact, now);
+        self.changed = true;
+    }
+
+    /// A contact is ready to take envelopes directly, or is not any more.
+    pub(crate) fn came_or_went(&mut self, contact: &IdentityKey) {
+        self.leaving.look_at_all_of(contact);
+    }
+
+    /// Notes a relay that is used from now on; an own one stays as it is.
+    pub(super) fn learn_relay(&mut self, address: &RelayAddress) {
+        let through_tor = self.known.values().any(|relay| relay.through_tor);
+        let new = || Relay { through_tor, ..Relay::new(address.clone(), false) };
+        let relay = self.known.entry(address.key()).or_insert_with(new);
+        let known = relay.own || relay.address == *address || relay.elsewhere.contains(address);
+        if !known && relay.elsewhere.len() < ADDRESSES_MAX {
+            relay.elsewhere.push_back(address.clone());
+        }
+    }
+
+    /// The store may hold envelopes for this contact that are to be left.
+    pub(super) fn look_for_envelopes_for(&mut self, contact: IdentityKey) {
+        self.unread.add(contact);
+    }
+}
+
 impl Mesh {
     /// Relays that had no room for a message when it was to be left there last, and when that
     /// was.
@@ -104,14 +135,6 @@ impl Mesh {
         let entry = id.and_then(|id| self.relays.leaving.get(&id));
         let places = entry.into_iter().flat_map(|entry| &entry.places);
         Ok(places.filter_map(|place| Some((place.relay, place.no_room_at?))).collect())
-    }
-
-    /// Something sealed by a contact has come: they are there, and their relays have a mailbox
-    /// of theirs that these may have lacked.
-    // req: RLC-16
-    pub(crate) fn is_heard_of(&mut self, contact: &IdentityKey, now: MonoMillis) {
-        self.relays.leaving.begin_again_for(contact, now);
-        self.relays.changed = true;
     }
 
     /// Where envelopes for this contact are left: at the relays of their card, or
@@ -146,22 +169,6 @@ impl Mesh {
         self.people.all().find(theirs).map(|known| known.contact.identity)
     }
 
-    /// A contact is ready to take envelopes directly, or is not any more.
-    pub(crate) fn came_or_went(&mut self, contact: &IdentityKey) {
-        self.relays.leaving.look_at_all_of(contact);
-    }
-
-    /// Notes a relay that is used from now on; an own one stays as it is.
-    pub(super) fn learn_relay(&mut self, address: &RelayAddress) {
-        let through_tor = self.relays.known.values().any(|relay| relay.through_tor);
-        let new = || Relay { through_tor, ..Relay::new(address.clone(), false) };
-        let relay = self.relays.known.entry(address.key()).or_insert_with(new);
-        let known = relay.own || relay.address == *address || relay.elsewhere.contains(address);
-        if !known && relay.elsewhere.len() < ADDRESSES_MAX {
-            relay.elsewhere.push_back(address.clone());
-        }
-    }
-
     /// An envelope is held from now on, and may be left at relays.
     pub(crate) fn leave_at_relays(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         self.leave(now, held, Turns::InOrder);
@@ -170,14 +177,14 @@ impl Mesh {
     /// A timed try: whatever did not work has another chance.
     pub(crate) fn leave_at_all_relays(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         self.leave(now, held, Turns::Everywhere);
-        self.read_drop_soon(held.contact);
+        self.relays.read_drop_soon(held.contact);
     }
 
     /// Looks at the relays of contacts who have changed.
     pub(super) fn follow_contacts<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
         for contact in core::mem::take(&mut self.relays.others) {
             self.leave_elsewhere(step, &contact)?;
-            self.look_for_envelopes_for(contact);
+            self.relays.look_for_envelopes_for(contact);
             self.relays.reading.look_at(contact);
             self.relays.changed = true;
         }
@@ -187,7 +194,8 @@ impl Mesh {
     /// Notes an envelope that may be left at relays.
     fn leave(&mut self, now: MonoMillis, held: &HeldEnvelope, turns: Turns) {
         let id = held.envelope.id();
-        let Some(contact) = self.recipient_of(held).filter(|who| self.is_accepted(who)) else {
+        let Some(contact) = self.recipient_of(held).filter(|who| self.people.is_accepted(who))
+        else {
             return;
         };
         let relays = self.relays_of(&contact);
@@ -196,7 +204,7 @@ impl Mesh {
         }
         if !self.relays.leaving.has_place_for(&contact) && !self.relays.leaving.contains(&id) {
             if held.purpose != Purpose::Carried {
-                self.look_for_envelopes_for(contact);
+                self.relays.look_for_envelopes_for(contact);
             }
             return;
         }
@@ -210,7 +218,7 @@ impl Mesh {
             from = from + CARRIED_TO_RELAY_AFTER;
         }
         for address in &relays {
-            self.learn_relay(address);
+            self.relays.learn_relay(address);
             places.push(Place {
                 relay: address.key(),
                 from,
@@ -254,11 +262,6 @@ impl Mesh {
         Ok(())
     }
 
-    /// The store may hold envelopes for this contact that are to be left.
-    pub(super) fn look_for_envelopes_for(&mut self, contact: IdentityKey) {
-        self.relays.unread.add(contact);
-    }
-
     /// Reads on in the store, as far as there is room.
     pub(super) fn find_what_to_leave<R: Read>(
         &mut self,
@@ -270,7 +273,7 @@ impl Mesh {
                 return Ok(());
             }
             let Some((contact, after)) = self.relays.unread.pop() else { return Ok(()) };
-            if !self.is_accepted(&contact) || self.relays_of(&contact).is_empty() {
+            if !self.people.is_accepted(&contact) || self.relays_of(&contact).is_empty() {
                 continue;
             }
             if !self.relays.leaving.has_place_for(&contact) {
@@ -328,7 +331,7 @@ impl Mesh {
     fn find_due_places(&mut self, number: u64, now: MonoMillis) {
         let Some(entry) = self.relays.leaving.entries.get(&number) else { return };
         let (id, contact, purpose) = (entry.id, entry.contact, entry.purpose);
-        if !self.is_accepted(&contact) {
+        if !self.people.is_accepted(&contact) {
             self.relays.leaving.forget(&id);
             return;
         }
@@ -357,7 +360,7 @@ impl Mesh {
         if purpose == Purpose::Carried {
             return None;
         }
-        self.goes_direct_until(id, contact, now)
+        self.links.goes_direct_until(id, contact, now)
     }
 
     /// The relay of one place of an entry, and from when on it is to be left there, if it is.
@@ -411,7 +414,7 @@ impl Mesh {
                 self.find_due_places(number, step.now.mono);
                 continue;
             }
-            let held = if self.is_accepted(&contact) { step.envelope(&of)? } else { None };
+            let held = if self.people.is_accepted(&contact) { step.envelope(&of)? } else { None };
             let Some(HeldEnvelope { envelope, stamp, .. }) = held else {
                 self.relays.leaving.forget(&of);
                 continue;

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::{Epoch, IdentityKey, RelayKey, UnixMillis};
 
+use super::Relays;
 use super::fetching::Stream;
 use crate::clocks::{PeerClock, offset_ms};
 use crate::delivery::DeliveryState;
@@ -49,6 +50,32 @@ enum Noted {
     Another,
 }
 
+impl Relays {
+    fn forget_what_lies_at<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: &RelayKey,
+        contact: &IdentityKey,
+    ) -> Result<(), R::Error> {
+        step.write(Write::LeaveAgain { contact: *contact });
+        self.look_for_envelopes_for(*contact);
+        for message_id in step.store.unfinished(Some(contact))? {
+            let Some(mut message) = step.outgoing(&message_id)? else { continue };
+            if !message.evidence.iter().any(|evidence| evidence.is_at_relay(relay)) {
+                continue;
+            }
+            let before = DeliveryState::of(&message);
+            message.evidence.retain(|evidence| !evidence.is_at_relay(relay));
+            step.write(Write::NotAtRelay { message_id, relay: *relay });
+            let state = DeliveryState::of(&message);
+            if state != before {
+                step.state_changed(message_id, *contact, state);
+            }
+        }
+        Ok(())
+    }
+}
+
 impl Mesh {
     /// A relay is up. When its database is another one than last time, or it may have
     /// forgotten things by a wrong clock, all that was left there is left there again.
@@ -70,7 +97,7 @@ impl Mesh {
         if noted == Noted::Another {
             self.relays.leaving.begin_again(&relay, step.now.mono);
             for contact in self.who_uses(&relay) {
-                self.forget_what_lies_at(step, &relay, &contact)?;
+                self.relays.forget_what_lies_at(step, &relay, &contact)?;
             }
             if let Some(known) = self.relays.known.get_mut(&relay) {
                 known.begins_anew = known.own;
@@ -79,25 +106,23 @@ impl Mesh {
         Ok(())
     }
 
-    /// A relay that is up shows another database to all who connect.
-    pub(super) fn relay_begins_anew<R: Read>(
+    /// A relay that is up shows another database to all who connect. Whether contacts are to
+    /// hear now that our mailbox is there again.
+    pub(crate) fn relay_begins_anew<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
         epoch: Epoch,
         now: UnixMillis,
-    ) -> Result<(), R::Error> {
-        let Some(known) = self.relays.up(&relay) else { return Ok(()) };
+    ) -> Result<bool, R::Error> {
+        let Some(known) = self.relays.up(&relay) else { return Ok(false) };
         known.up = Some(PeerClock { said: now, at: step.now.mono });
         self.note_life(step, relay, epoch, now)?;
         // The mailbox may have been registered there before anybody knew.
         let mailbox = self.keyring.contact_mailbox.public();
-        let Some(known) = self.relays.up(&relay) else { return Ok(()) };
+        let Some(known) = self.relays.up(&relay) else { return Ok(false) };
         let stream = known.fetching.get(&mailbox).map(|fetching| fetching.stream);
-        if matches!(stream, Some(Stream::Open { .. })) && core::mem::take(&mut known.begins_anew) {
-            self.send_card_to_all(step);
-        }
-        Ok(())
+        Ok(matches!(stream, Some(Stream::Open { .. })) && core::mem::take(&mut known.begins_anew))
     }
 
     /// Contacts whose envelopes are left at this relay.
@@ -106,29 +131,5 @@ impl Mesh {
             self.relays_of(contact).iter().map(RelayAddress::key).any(|key| key == *relay)
         });
         contacts.collect()
-    }
-
-    fn forget_what_lies_at<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        relay: &RelayKey,
-        contact: &IdentityKey,
-    ) -> Result<(), R::Error> {
-        step.write(Write::LeaveAgain { contact: *contact });
-        self.look_for_envelopes_for(*contact);
-        for message_id in step.store.unfinished(Some(contact))? {
-            let Some(mut message) = step.outgoing(&message_id)? else { continue };
-            if !message.evidence.iter().any(|evidence| evidence.is_at_relay(relay)) {
-                continue;
-            }
-            let before = DeliveryState::of(&message);
-            message.evidence.retain(|evidence| !evidence.is_at_relay(relay));
-            step.write(Write::NotAtRelay { message_id, relay: *relay });
-            let state = DeliveryState::of(&message);
-            if state != before {
-                self.state_changed(step, message_id, *contact, state);
-            }
-        }
-        Ok(())
     }
 }

@@ -6,47 +6,40 @@ use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_keys::relay_proof::pull::{self, PullClaim};
 use tortalk_keys::{MailboxSecret, relay_proof};
 use tortalk_model::limits::INVITE_RELAYS_MAX;
-use tortalk_model::limits::relay::{CARD_AGAIN_AFTER, OLD_AGAIN_AFTER};
-use tortalk_model::{MailboxKey, MonoMillis, Now, RelayKey, UnixMillis, entropy};
+use tortalk_model::limits::relay::OLD_AGAIN_AFTER;
+use tortalk_model::{MailboxKey, MonoMillis, Now, RelayKey, entropy};
 use tortalk_seal::card_drop;
 
+use super::Relays;
 use super::fetching::Stream;
 use super::reading::patience;
 use crate::mesh::Mesh;
-use crate::people::own_cards::KINDS;
 use crate::read::Read;
 use crate::ready::Event;
-use crate::relay::{CardDrop, CardPutResult, PullProof, RelayAction};
+use crate::relay::{CardDrop, PullProof, RelayAction};
 use crate::step::Step;
 use crate::write::{RegisteredMailbox, Write};
 
-impl Mesh {
-    /// Our relays as our contact card names them: those of the settings at which
-    /// its mailbox is registered.
-    // req: RLC-02, RLC-03
-    pub(crate) fn relays_for_card(&self) -> Vec<RelayAddress> {
-        self.own_relays_with(self.keyring.contact_mailbox.public())
-    }
+/// What is new about a mailbox that a relay of ours has registered.
+#[derive(Default)]
+pub(crate) struct Registration {
+    /// It was not there before.
+    pub(crate) is_first: bool,
+    /// It is the one for contacts, which the relay had lost.
+    pub(crate) is_back: bool,
+}
 
-    /// Our relays as an invite may name them: the intro mailbox is registered
-    /// there. At most two, the best first.
-    // req: RLC-02
-    pub fn relays_for_invite(&self) -> Vec<RelayAddress> {
-        let mut relays = self.own_relays_with(self.keyring.intro_mailbox.public());
-        relays.truncate(INVITE_RELAYS_MAX);
-        relays
-    }
-
+impl Relays {
     fn own_relays_with(&self, mailbox: MailboxKey) -> Vec<RelayAddress> {
-        let own = self.relays.own.iter();
+        let own = self.own.iter();
         let registered = own.filter(|relay| {
-            self.relays.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
+            self.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
         });
         let named = |adopted: bool| {
             let relays = registered.clone().filter(move |relay| {
-                self.relays.adopted.iter().any(|other| other.key() == **relay) == adopted
+                self.adopted.iter().any(|other| other.key() == **relay) == adopted
             });
-            let relays = relays.filter_map(|relay| self.relays.known.get(relay));
+            let relays = relays.filter_map(|relay| self.known.get(relay));
             relays.map(|relay| relay.address.clone()).collect::<Vec<_>>()
         };
         // req: REQ-31
@@ -54,6 +47,45 @@ impl Mesh {
             set if !set.is_empty() => set,
             _ => named(true),
         }
+    }
+
+    /// A relay has a card of ours with this sequence in place of the one that was put. Whether
+    /// that is believed.
+    pub(crate) fn has_newer_own_card(
+        &mut self,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        seq: u64,
+        now: MonoMillis,
+    ) -> bool {
+        let Some(known) = self.up(&relay) else { return false };
+        let shown = known.fetching.get(&mailbox).and_then(|fetching| fetching.shown);
+        let Some(shown) = shown else { return false };
+        // One that says so each time would have us sign and send cards without end.
+        // req: RLC-30
+        if seq <= shown || now < known.old_again_from {
+            return false;
+        }
+        known.old_again_from = now + OLD_AGAIN_AFTER;
+        true
+    }
+}
+
+impl Mesh {
+    /// Our relays as our contact card names them: those of the settings at which
+    /// its mailbox is registered.
+    // req: RLC-02, RLC-03
+    pub(crate) fn relays_for_card(&self) -> Vec<RelayAddress> {
+        self.relays.own_relays_with(self.keyring.contact_mailbox.public())
+    }
+
+    /// Our relays as an invite may name them: the intro mailbox is registered
+    /// there. At most two, the best first.
+    // req: RLC-02
+    pub fn relays_for_invite(&self) -> Vec<RelayAddress> {
+        let mut relays = self.relays.own_relays_with(self.keyring.intro_mailbox.public());
+        relays.truncate(INVITE_RELAYS_MAX);
+        relays
     }
 
     /// Relays that are ours because an invite named them and the user has set none.
@@ -72,7 +104,7 @@ impl Mesh {
         }
         for address in relays {
             let key = address.key();
-            self.learn_relay(address);
+            self.relays.learn_relay(address);
             if let Some(known) = self.relays.known.get_mut(&key) {
                 known.own = true;
             }
@@ -132,7 +164,7 @@ impl Mesh {
     }
 
     /// Answers a relay's challenge for a stream that we opened.
-    pub(super) fn prove_to_relay<R: Read>(
+    pub(crate) fn prove_to_relay<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
@@ -170,16 +202,18 @@ impl Mesh {
 
     /// A relay has one of our mailboxes registered: the card may name it, and a
     /// card may lie there.
-    pub(super) fn mailbox_registered<R: Read>(
+    pub(crate) fn mailbox_registered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
         mailbox: MailboxKey,
-    ) {
-        let Some(known) = self.relays.up(&relay) else { return };
-        let Some(fetching) = known.fetching.get_mut(&mailbox) else { return };
+    ) -> Registration {
+        let Some(known) = self.relays.up(&relay) else { return Registration::default() };
+        let Some(fetching) = known.fetching.get_mut(&mailbox) else {
+            return Registration::default();
+        };
         if !matches!(fetching.stream, Stream::Proved) {
-            return;
+            return Registration::default();
         }
         fetching.stream = Stream::Open { since: step.now.mono };
         fetching.shown = None;
@@ -188,18 +222,13 @@ impl Mesh {
         if is_for_contacts && core::mem::take(&mut known.full) {
             step.ready.events.push(Event::RelayUp { relay });
         }
-        if self.relays.registered.insert(RegisteredMailbox { relay, mailbox }) {
+        let is_first = self.relays.registered.insert(RegisteredMailbox { relay, mailbox });
+        if is_first {
             self.forget_old_registrations(step.now);
             let registered = self.relays.registered.iter().copied().collect();
             step.write(Write::PutOwnRelays(registered));
-            self.refresh_own_cards(step);
-            self.ask_who_waits(step);
         }
-        // They found no mailbox of ours there, and would come again late.
-        // req: RLC-29
-        if is_back {
-            self.send_card_to_all(step);
-        }
+        Registration { is_first, is_back }
     }
 
     /// A mailbox that is not ours any more, and a relay that is not in the
@@ -244,45 +273,5 @@ impl Mesh {
                 step.ready.relays.push(RelayAction::PutCard { relay: *key, mailbox, drop });
             }
         }
-    }
-
-    /// What came of putting a card.
-    pub(super) fn own_card_put<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        relay: RelayKey,
-        mailbox: MailboxKey,
-        result: CardPutResult,
-    ) {
-        let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
-        if result == CardPutResult::Stored && is_for_contacts {
-            self.card_is_out(step);
-        }
-        let now = step.now.mono;
-        let Some(known) = self.relays.up(&relay) else { return };
-        let shown = known.fetching.get(&mailbox).and_then(|fetching| fetching.shown);
-        let (CardPutResult::Old { seq }, Some(shown)) = (result, shown) else { return };
-        // One that says so each time would have us sign and send cards without end.
-        // req: RLC-30
-        if seq <= shown || now < known.old_again_from {
-            return;
-        }
-        known.old_again_from = now + OLD_AGAIN_AFTER;
-        let kind = if is_for_contacts { CardKind::Contact } else { CardKind::Intro };
-        self.own_card_seen(step, kind, seq);
-    }
-
-    /// Signs new cards when those in the drops are about to be forgotten.
-    pub(crate) fn refresh_old_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        // req: RLC-07
-        if self.relays.own.is_empty() || !self.clock.is_steady(step.now) {
-            return;
-        }
-        let is_old = |kind: &CardKind| {
-            let signed_at = UnixMillis(self.people.own_seq(*kind));
-            step.now.wall >= signed_at.saturating_add(CARD_AGAIN_AFTER)
-        };
-        let old: Vec<CardKind> = KINDS.into_iter().filter(is_old).collect();
-        self.sign_own_cards(step, &old);
     }
 }

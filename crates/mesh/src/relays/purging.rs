@@ -5,7 +5,7 @@ use core::time::Duration;
 use tortalk_model::limits::relay::PURGE_KEYS_MAX;
 use tortalk_model::{MessageId, MonoMillis};
 
-use crate::mesh::Mesh;
+use super::Relays;
 use crate::read::Read;
 use crate::relay::RelayAction;
 use crate::step::Step;
@@ -15,7 +15,7 @@ use crate::write::Evidence;
 /// from one address, which others and our own streams need as well.
 const PURGE_EVERY: Duration = Duration::from_secs(2);
 
-impl Mesh {
+impl Relays {
     /// A receipt came: relays that hold the message's envelope may forget it, as
     /// far as they are up. Losing this costs them space until it expires.
     pub(crate) fn note_purges<R: Read>(
@@ -23,7 +23,7 @@ impl Mesh {
         step: &Step<'_, R>,
         message_id: &MessageId,
     ) -> Result<(), R::Error> {
-        if self.relays.known.values().all(|relay| relay.up.is_none()) {
+        if self.known.values().all(|relay| relay.up.is_none()) {
             return Ok(());
         }
         let Some(message) = step.outgoing(message_id)? else { return Ok(()) };
@@ -34,9 +34,9 @@ impl Mesh {
         let Some(purge_key) = held.purge_key else { return Ok(()) };
         for evidence in &message.evidence {
             let Evidence::AtRelay { relay, .. } = evidence else { continue };
-            let Some(relay) = self.relays.up(relay) else { continue };
+            let Some(relay) = self.up(relay) else { continue };
             relay.purges.push((mailbox, purge_key.clone()));
-            self.relays.changed = true;
+            self.changed = true;
         }
         Ok(())
     }
@@ -45,7 +45,7 @@ impl Mesh {
     pub(super) fn purge_at_relays<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         let mut wake = MonoMillis(u64::MAX);
-        for (key, relay) in &mut self.relays.known {
+        for (key, relay) in &mut self.known {
             if relay.up.is_none() {
                 relay.purges.clear();
             }
@@ -64,6 +64,6 @@ impl Mesh {
                 step.ready.relays.push(RelayAction::Purge { relay, keys });
             }
         }
-        self.relays.wake(wake);
+        self.wake(wake);
     }
 }

@@ -14,9 +14,8 @@ use tortalk_model::limits::relay::CARD_READ_BEFORE;
 use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, entropy};
 use tortalk_seal::card_drop;
 
-use super::Relay;
+use super::{Relay, Relays};
 use crate::mesh::Mesh;
-use crate::people::contacts::CardSource;
 use crate::read::Read;
 use crate::relay::{CardDrop, RelayAction};
 use crate::step::Step;
@@ -121,14 +120,14 @@ struct Source {
     relays: Vec<RelayAddress>,
 }
 
-impl Mesh {
+impl Relays {
     /// The next look at this contact's drop does not wait for its hour.
     pub(crate) fn read_drop_soon(&mut self, contact: IdentityKey) {
-        let reading = self.relays.reading.of.entry(contact).or_default();
+        let reading = self.reading.of.entry(contact).or_default();
         if !reading.soon && reading.queue.is_empty() {
             reading.soon = true;
-            self.relays.reading.look_at(contact);
-            self.relays.changed = true;
+            self.reading.look_at(contact);
+            self.changed = true;
         }
     }
 
@@ -136,13 +135,15 @@ impl Mesh {
     /// card.
     // req: RLC-33
     pub(crate) fn look_for_newer_key(&mut self, contact: IdentityKey) {
-        let reading = self.relays.reading.of.entry(contact).or_default();
+        let reading = self.reading.of.entry(contact).or_default();
         if !core::mem::replace(&mut reading.in_time, true) && reading.queue.is_empty() {
-            self.relays.reading.look_at(contact);
-            self.relays.changed = true;
+            self.reading.look_at(contact);
+            self.changed = true;
         }
     }
+}
 
+impl Mesh {
     /// Keys may have ended that had not: a clock says something else.
     pub(crate) fn look_for_newer_cards(&mut self) {
         for contact in self.people.ids() {
@@ -198,7 +199,7 @@ impl Mesh {
                 return; // Whoever is done makes room for the next.
             }
             let Some(contact) = self.relays.reading.pop_due(now) else { break };
-            if !self.is_accepted(&contact) {
+            if !self.people.is_accepted(&contact) {
                 self.relays.reading.forget(&contact);
                 continue;
             }
@@ -232,7 +233,7 @@ impl Mesh {
             return Some(now_and_then);
         }
         for address in &relays {
-            self.learn_relay(address);
+            self.relays.learn_relay(address);
         }
         let [a, b] = entropy::array::<2>(&mut *self.entropy);
         let random = u64::from(u16::from_be_bytes([a, b]));
@@ -257,7 +258,7 @@ impl Mesh {
         now: MonoMillis,
         wanted: &mut BTreeSet<RelayKey>,
     ) {
-        let source = self.card_source(contact).filter(|_| self.is_accepted(contact));
+        let source = self.card_source(contact).filter(|_| self.people.is_accepted(contact));
         let Some(mailbox) = source.map(|source| source.mailbox) else {
             return self.relays.reading.look_later(*contact, now + AGAIN_AFTER_MIN);
         };
@@ -286,14 +287,15 @@ impl Mesh {
         relays.reading.look_later(*contact, next);
     }
 
-    /// A relay said what lies in a drop.
-    pub(super) fn card_found<R: Read>(
+    /// A relay said what lies in a drop. The card, if it is that of a contact for whom it
+    /// was asked.
+    pub(crate) fn card_found(
         &mut self,
-        step: &mut Step<'_, R>,
         relay: RelayKey,
         mailbox: MailboxKey,
         drop: Option<CardDrop>,
-    ) -> Result<(), R::Error> {
+        now: MonoMillis,
+    ) -> Option<Card> {
         let Readings { of, active, .. } = &self.relays.reading;
         let asked = active.iter().filter(|contact| {
             of.get(*contact).is_some_and(|reading| {
@@ -303,27 +305,16 @@ impl Mesh {
         let whose = asked.copied().find(|contact| {
             self.card_source(contact).is_some_and(|source| source.mailbox == mailbox)
         });
-        let Some(contact) = whose else { return Ok(()) };
-        let Some(source) = self.card_source(&contact) else { return Ok(()) };
+        let contact = whose?;
+        let source = self.card_source(&contact)?;
         let card = drop.and_then(|drop| card_in(&drop, &source, &contact));
-        let Some(reading) = self.relays.reading.of.get_mut(&contact) else { return Ok(()) };
+        let reading = self.relays.reading.of.get_mut(&contact)?;
         reading.heard = true;
         match card {
-            Some(card) => {
-                reading.stop();
-                self.follow(step, &card)?;
-                match source.kind {
-                    CardKind::Contact => {
-                        self.take_contact_card(step, &contact, card, CardSource::Passed)
-                    }
-                    CardKind::Intro => {
-                        self.take_intro_card(step, &contact, card, CardSource::Passed)
-                    }
-                }
-            }
-            None => reading.pass_over(step.now.mono),
+            Some(_) => reading.stop(),
+            None => reading.pass_over(now),
         }
-        Ok(())
+        card
     }
 }
 

@@ -1,13 +1,13 @@
 //! Envelopes for us that cannot be opened yet: kept raw, and tried again.
 
-use std::collections::VecDeque;
-
 use core::time::Duration;
+use std::collections::VecDeque;
 
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::relay::{UNOPENED_BYTES_MAX, UNOPENED_MAX};
 use tortalk_model::{EnvelopeId, MailboxKey, MonoMillis, RelayKey};
 
+use super::Relays;
 use super::fetching::Fate;
 use crate::delivery::remember_until;
 use crate::mesh::Mesh;
@@ -89,10 +89,66 @@ impl Unopened {
     }
 }
 
+impl Relays {
+    /// A request has been decided on: another that came through a relay may have
+    /// its place.
+    // req: RLC-10
+    pub(crate) fn place_was_freed(&mut self) {
+        let Unopened { for_budget, for_place, .. } = &mut self.unopened;
+        for_budget.append(for_place);
+        self.changed = true;
+    }
+
+    pub(super) fn wake_for_budget(&mut self, now: MonoMillis) {
+        if !self.unopened.for_budget.is_empty() {
+            self.wake(now + BUDGET_AFTER);
+        }
+    }
+
+    /// All that is kept, the oldest first.
+    pub(crate) fn all_kept(&self) -> Vec<EnvelopeId> {
+        self.unopened.kept.iter().map(|kept| kept.id).collect()
+    }
+
+    /// How many wait for nothing but the budget for strangers.
+    pub(crate) fn waiting_for_budget(&self) -> usize {
+        self.unopened.for_budget.len()
+    }
+
+    /// Takes the first of them out of the queue.
+    pub(crate) fn next_for_budget(&mut self) -> Option<EnvelopeId> {
+        self.unopened.for_budget.pop_front()
+    }
+
+    /// An envelope that is kept was read from the store: the relay that it counts under.
+    pub(crate) fn kept_from(&mut self, envelope: &Envelope) -> RelayKey {
+        self.unopened.note(envelope, None);
+        // After a start nobody knows from where it came; one relay is as good as
+        // another to count it under.
+        let kept = self.unopened.kept.iter().find(|kept| kept.id == envelope.id());
+        let relay = kept.and_then(|kept| kept.relay).or_else(|| self.own.first().copied());
+        relay.unwrap_or(RelayKey::from_bytes([0; 32]))
+    }
+
+    /// It was tried again, and this came of it.
+    pub(crate) fn kept_was_tried<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: EnvelopeId,
+        fate: Fate,
+    ) {
+        self.unopened.wait_for(id, fate);
+        if fate == Fate::Done {
+            self.unopened.forget(&id);
+            step.write(Write::DropUnopened(id));
+        }
+    }
+}
+
 impl Mesh {
     /// Keeps what could not be opened, within bounds.
     // req: RLC-10
-    pub(super) fn keep_unopened<R: Read>(
+    pub(crate) fn keep_unopened<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         relay: RelayKey,
@@ -114,71 +170,5 @@ impl Mesh {
             unopened.forget(&id);
             step.write(Write::DropUnopened(id));
         }
-    }
-
-    /// Tries everything that was kept: after a start, and with other keys.
-    pub(crate) fn open_what_was_kept<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-    ) -> Result<(), R::Error> {
-        self.relays.changed = true;
-        let ids: Vec<EnvelopeId> = self.relays.unopened.kept.iter().map(|kept| kept.id).collect();
-        for id in ids {
-            self.open_kept(step, id)?;
-        }
-        Ok(())
-    }
-
-    /// Tries what waits for the budget for strangers, as far as that goes.
-    pub(crate) fn open_within_budget<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-    ) -> Result<(), R::Error> {
-        for _ in 0..self.relays.unopened.for_budget.len() {
-            let Some(id) = self.relays.unopened.for_budget.pop_front() else { break };
-            if self.open_kept(step, id)? == Fate::NoBudget {
-                break;
-            }
-        }
-        Ok(())
-    }
-
-    /// A request has been decided on: another that came through a relay may have
-    /// its place.
-    // req: RLC-10
-    pub(crate) fn place_was_freed(&mut self) {
-        let Unopened { for_budget, for_place, .. } = &mut self.relays.unopened;
-        for_budget.append(for_place);
-        self.relays.changed = true;
-    }
-
-    pub(super) fn wake_for_budget(&mut self, now: MonoMillis) {
-        if !self.relays.unopened.for_budget.is_empty() {
-            self.relays.wake(now + BUDGET_AFTER);
-        }
-    }
-
-    fn open_kept<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        id: EnvelopeId,
-    ) -> Result<Fate, R::Error> {
-        let Some(envelope) = step.store.unopened_envelope(&id)? else {
-            // It has expired, or comes with the writes of this step.
-            return Ok(Fate::Done);
-        };
-        self.relays.unopened.note(&envelope, None);
-        // After a start nobody knows from where it came; one relay is as good as
-        // another to count it under.
-        let kept = self.relays.unopened.kept.iter().find(|kept| kept.id == id);
-        let relay = kept.and_then(|kept| kept.relay).or_else(|| self.relays.own.first().copied());
-        let relay = relay.unwrap_or(RelayKey::from_bytes([0; 32]));
-        let fate = self.take_in_fetched(step, relay, &envelope)?;
-        self.relays.unopened.wait_for(id, fate);
-        if fate == Fate::Done {
-            self.relays.unopened.forget(&id);
-            step.write(Write::DropUnopened(id));
-        }
-        Ok(fate)
     }
 }

@@ -1,36 +1,134 @@
-//! Folders of one crate that build on each other: none imports one that comes after it.
+//! Folders of one crate that build on each other: none imports or calls one that comes after it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use crate::repo::Tree;
 use crate::report::Report;
-use crate::rust::{Source, is_test_path};
+use crate::rust::{Source, closing, is_test_path, words};
 
-/// For each crate its parts, in order. What stands beside them in `src` is below all of them, but
-/// for the modules named last, which join them.
-const PARTS: &[(&str, &[&str], &[&str])] = &[
-    ("crates/mesh/src/", &["people", "links", "carrying", "messages", "relays"], &["lib", "mesh"]),
-    ("crates/cli/src/", &["doctor", "chat", "demo", "commands"], &["main"]),
-    ("conformance/src/", &["cases", "runner", "report", "nulls"], &["lib", "main"]),
+/// The parts of one crate.
+struct Layers {
+    folder: &'static str,
+    /// In order. What stands beside them in the folder is below all of them.
+    parts: &'static [&'static str],
+    /// Modules that join them, and so are above all.
+    joining: &'static [&'static str],
+    /// The type that has a field for each part, and methods in all of them: these are called
+    /// without an import.
+    shared: Option<&'static str>,
+}
+
+const CRATES: &[Layers] = &[
+    Layers {
+        folder: "crates/mesh/src/",
+        parts: &["people", "links", "relays", "carrying", "messages", "relations", "incoming"],
+        joining: &["lib", "mesh"],
+        shared: Some("Mesh"),
+    },
+    Layers {
+        folder: "crates/cli/src/",
+        parts: &["doctor", "chat", "demo", "commands"],
+        joining: &["main"],
+        shared: None,
+    },
+    Layers {
+        folder: "conformance/src/",
+        parts: &["cases", "runner", "report", "nulls"],
+        joining: &["lib", "main"],
+        shared: None,
+    },
 ];
 
+/// A file of such a crate.
+struct File<'a> {
+    path: &'a str,
+    /// Its module, from the crate's root.
+    module: Vec<&'a str>,
+    source: Source<'a>,
+}
+
 pub(super) fn check(tree: &Tree, report: &mut Report) {
-    for (folder, parts, joining) in PARTS {
-        let place = |part: &str| parts.iter().position(|one| *one == part);
-        for (path, text) in tree.matching(folder, ".rs").filter(|(path, _)| !is_test_path(path)) {
-            let module: Vec<&str> =
-                path[folder.len()..].trim_end_matches(".rs").split('/').collect();
-            if joining.contains(&module[0]) {
-                continue;
-            }
-            for (line, part) in named_from_the_root(&Source::new(text), module.len()) {
-                if place(&part) > place(module[0]) {
+    for layers in CRATES {
+        let files = tree.matching(layers.folder, ".rs").filter(|(path, _)| !is_test_path(path));
+        let files: Vec<File<'_>> = files
+            .map(|(path, text)| {
+                let module = path[layers.folder.len()..].trim_end_matches(".rs").split('/');
+                File { path, module: module.collect(), source: Source::new(text) }
+            })
+            .collect();
+        layers.check_imports(&files, report);
+        if let Some(shared) = layers.shared {
+            layers.check_calls(shared, &files, report);
+        }
+    }
+}
+
+impl Layers {
+    fn check_imports(&self, files: &[File<'_>], report: &mut Report) {
+        for File { path, module, source } in files {
+            for (line, part) in named_from_the_root(source, module.len()) {
+                // The shared type is imported from where the parts are joined.
+                if self.parts.contains(&&*part) && self.height(&part) > self.height(module[0]) {
                     let why = format!("{part} is built on this; move what both need below them");
                     report.fault(path, line, why);
                 }
             }
         }
     }
+
+    fn check_calls(&self, shared: &str, files: &[File<'_>], report: &mut Report) {
+        let mut owners: BTreeMap<&str, &str> =
+            self.parts.iter().map(|part| (*part, *part)).collect();
+        for File { module, source, .. } in files {
+            for block in blocks_of(source, shared) {
+                let words: Vec<_> = words(&source.code[block]).map(|(_, word)| word).collect();
+                let methods = words.windows(2).filter(|pair| pair[0] == "fn");
+                owners.extend(methods.map(|pair| (pair[1], module[0])));
+            }
+        }
+        for File { path, module, source } in files {
+            for (at, member) in members_used(source, shared) {
+                let owner = owners.get(member);
+                if let Some(part) = owner.filter(|part| self.height(part) > self.height(module[0]))
+                {
+                    let why = format!(
+                        "{member} is of {part}, which is built on this; return what it has to know"
+                    );
+                    report.fault(path, source.line(at), why);
+                }
+            }
+        }
+    }
+
+    /// `None` for what is below all parts.
+    fn height(&self, module: &str) -> Option<usize> {
+        let above_all = self.joining.contains(&module).then_some(self.parts.len());
+        above_all.or_else(|| self.parts.iter().position(|part| *part == module))
+    }
+}
+
+/// The `impl` blocks of a type.
+fn blocks_of(source: &Source<'_>, name: &str) -> Vec<Range<usize>> {
+    let heads = source.code.match_indices(&format!("impl {name} {{")).collect::<Vec<_>>();
+    let open = heads.into_iter().map(|(at, head)| at + head.len() - 1);
+    open.map(|open| open..closing(&source.code, open)).collect()
+}
+
+/// The fields and methods of a type that a file names: behind `self` and `Self` in its blocks,
+/// and anywhere behind its name, as a type or as a variable.
+fn members_used<'a>(source: &'a Source<'_>, name: &str) -> Vec<(usize, &'a str)> {
+    let blocks = blocks_of(source, name);
+    let words: Vec<_> = source.words().collect();
+    let members = words.windows(2).filter(|pair| {
+        let ((at, first), (next, _)) = (pair[0], pair[1]);
+        let is_inside = blocks.iter().any(|block| block.contains(&at));
+        let is_variable = first == name.to_lowercase() || is_inside && first == "self";
+        let is_type = first == name || is_inside && first == "Self";
+        let between = source.code[at + first.len()..next].trim();
+        is_variable && between == "." || is_type && between == "::"
+    });
+    members.map(|pair| pair[1]).collect()
 }
 
 /// What a file names of the crate's root outside its tests, with the line. It lies `depth` modules

@@ -335,7 +335,7 @@ fn a_part_imports_none_that_is_built_on_it() {
         layers::check,
         &[
             ("crates/mesh/src/links.rs", "use crate::people::People; // crate::relays"),
-            ("crates/mesh/src/relays/own.rs", "use crate::messages::Messages;"),
+            ("crates/mesh/src/messages/next.rs", "use crate::{mesh::Mesh, relays::Relays};"),
             ("crates/mesh/src/mesh.rs", "use crate::relays::Relays;"),
         ],
     );
@@ -357,6 +357,35 @@ fn a_part_imports_none_that_is_built_on_it() {
         one(layers::check, &[(at, up)], at, part);
     }
     clean(layers::check, &[("crates/mesh/src/links/a.rs", "use super::relays;")]);
+}
+
+#[test]
+fn a_part_calls_none_that_is_built_on_it() {
+    let at = "crates/mesh/src/links/a.rs";
+    let with = |text| {
+        [
+            ("crates/mesh/src/people.rs", "impl Mesh { fn knows(&self) {} }"),
+            ("crates/mesh/src/messages/a.rs", "impl Mesh { pub(crate) fn seal(&self) {} }"),
+            ("crates/mesh/src/mesh.rs", "impl Mesh { fn tick(&self) { self.seal(); } }"),
+            (at, text),
+        ]
+    };
+    for level in [
+        "impl Mesh { fn a(&self) { self.knows(); self.people.seal(); self.links.relays; } }",
+        "impl Link { fn a(&self) { self.seal(); self.relays; } }",
+    ] {
+        clean(layers::check, &with(level));
+    }
+    for (up, what) in [
+        ("impl Mesh { fn a(&self) { self.seal(); } }", "seal is of messages"),
+        ("impl Mesh { fn a(&self) { self\n.relays.wake(); } }", "relays is of relays"),
+        ("impl Mesh { fn a(&self) { b(Self::seal); } }", "seal is of messages"),
+        ("impl Mesh { fn a(&self) { self.tick(); } }", "tick is of mesh"),
+        ("fn a(mesh: &Mesh) { mesh.seal(); }", "seal is of messages"),
+        ("fn a(all: &Mesh) { Mesh::seal(all); }", "seal is of messages"),
+    ] {
+        one(layers::check, &with(up), at, what);
+    }
 }
 
 #[test]

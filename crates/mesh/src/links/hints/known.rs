@@ -12,6 +12,7 @@ use tortalk_model::IdentityKey;
 use tortalk_model::limits::LINK_TAGS;
 
 use crate::input::Visibility;
+use crate::links::Links;
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::step::Step;
@@ -28,6 +29,30 @@ pub(crate) struct Acquainted {
     lately: VecDeque<IdentityKey>,
     /// The driver has the list as it is now.
     is_told: bool,
+}
+
+impl Links {
+    /// A link with somebody has come up.
+    pub(in crate::links) fn linked_lately(&mut self, identity: IdentityKey) {
+        let Acquainted { people, lately, is_told } = &mut self.acquainted;
+        if !people.contains_key(&identity) {
+            return;
+        }
+        let before = lately.iter().position(|one| *one == identity);
+        // Where there are places for all, the list stays as it is.
+        if before.and_then(|at| lately.remove(at)).is_none() && people.len() > LINK_TAGS {
+            *is_told = false;
+        }
+        lately.push_back(identity);
+        if lately.len() > LATELY_MAX {
+            lately.pop_front();
+        }
+    }
+
+    /// Somebody else may see us now, perhaps.
+    pub(in crate::links) const fn look_at_acquaintances(&mut self) {
+        self.acquainted.is_told = false;
+    }
 }
 
 impl Mesh {
@@ -49,7 +74,7 @@ impl Mesh {
     }
 
     fn look_at_acquaintance(&mut self, identity: IdentityKey) {
-        let is_one = identity == self.me() || self.is_accepted(&identity);
+        let is_one = identity == self.me() || self.people.is_accepted(&identity);
         let people = &mut self.links.acquainted.people;
         if is_one == people.contains_key(&identity) {
             return;
@@ -60,28 +85,6 @@ impl Mesh {
         } else {
             people.remove(&identity);
         }
-        self.links.acquainted.is_told = false;
-    }
-
-    /// A link with somebody has come up.
-    pub(crate) fn linked_lately(&mut self, identity: IdentityKey) {
-        let Acquainted { people, lately, is_told } = &mut self.links.acquainted;
-        if !people.contains_key(&identity) {
-            return;
-        }
-        let before = lately.iter().position(|one| *one == identity);
-        // Where there are places for all, the list stays as it is.
-        if before.and_then(|at| lately.remove(at)).is_none() && people.len() > LINK_TAGS {
-            *is_told = false;
-        }
-        lately.push_back(identity);
-        if lately.len() > LATELY_MAX {
-            lately.pop_front();
-        }
-    }
-
-    /// Somebody else may see us now, perhaps.
-    pub(crate) const fn look_at_acquaintances(&mut self) {
         self.links.acquainted.is_told = false;
     }
 

@@ -34,7 +34,7 @@ struct Tries {
 
 impl OnionDials {
     /// Whether the limits let this service be dialled now; if so it is from now on.
-    pub(crate) fn request(&mut self, service: Service, now: MonoMillis) -> bool {
+    pub(in crate::links) fn request(&mut self, service: Service, now: MonoMillis) -> bool {
         // req: TOR-49
         if self.next(&service).is_none_or(|next| now < next) {
             return false;
@@ -62,7 +62,7 @@ impl OnionDials {
     }
 
     /// Dials in progress.
-    pub(crate) fn in_flight(&self) -> usize {
+    pub(in crate::links) fn in_flight(&self) -> usize {
         self.in_flight.len()
     }
 
@@ -87,14 +87,14 @@ impl OnionDials {
     }
 
     /// Whoever is there was linked, and all was well: earlier failures count no more.
-    pub(crate) fn was_good(&mut self, service: &Service) {
+    pub(in crate::links) fn was_good(&mut self, service: &Service) {
         if let Some(tries) = self.known.get_mut(service) {
             tries.begin_anew();
         }
     }
 
     /// Tor has come back: what failed may have failed for its sake.
-    pub(crate) fn begin_anew(&mut self) {
+    pub(in crate::links) fn begin_anew(&mut self) {
         self.known.values_mut().for_each(Tries::begin_anew);
     }
 }

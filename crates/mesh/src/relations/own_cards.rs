@@ -7,14 +7,14 @@ use tortalk_keys::card::{
 };
 use tortalk_keys::{card, name};
 use tortalk_model::limits::CARD_AHEAD_MAX;
+use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
-use tortalk_wire::{CardBytes, Frame};
 
-use crate::input::LinkId;
 use crate::keyring::{Keyring, SealingKey};
 use crate::mesh::{CommandResult, Mesh};
+use crate::people::{KINDS, place};
 use crate::read::Read;
-use crate::ready::{LinkAction, Outcome};
+use crate::ready::Outcome;
 use crate::step::Step;
 use crate::write::{OwnCardBytes, Write};
 
@@ -24,14 +24,9 @@ const APART_MAX_MS: u64 = 12 * 3_600_000;
 /// Clocks that differ by more do not agree on the day.
 const SAME_DAY_MS: u64 = 24 * 3_600_000;
 
-/// Of each there is one, in this order.
-pub(crate) const KINDS: [CardKind; 2] = [CardKind::Intro, CardKind::Contact];
-
-/// The newest own cards, each with a sequence of its own.
+/// What decides when our cards are signed anew, and who is told of them.
 #[derive(Default)]
-pub(crate) struct OwnCards {
-    /// For strangers, for contacts.
-    cards: Option<[Card; 2]>,
+pub(super) struct Signing {
     /// The largest sequences of ours that others have seen and we may not have.
     floors: [u64; 2],
     /// The end of the newest key that contacts could know of us so far.
@@ -40,41 +35,18 @@ pub(crate) struct OwnCards {
     held_since: Option<MonoMillis>,
 }
 
-/// Where a kind stands among [`KINDS`].
-pub(crate) const fn place(kind: CardKind) -> usize {
-    kind.to_byte() as usize
-}
-
-impl OwnCards {
-    pub(crate) fn load(
-        stored: Option<(Vec<u8>, Vec<u8>)>,
-        known_until: Option<UnixMillis>,
-    ) -> Self {
-        let parse = |bytes: Vec<u8>| Card::parse(&bytes).ok();
-        let cards = stored.and_then(|(intro, contact)| Some([parse(intro)?, parse(contact)?]));
-        Self { cards, known_until, ..Self::default() }
-    }
-
-    pub(crate) fn get(&self, kind: CardKind) -> Option<&Card> {
-        self.cards.as_ref().map(|cards| &cards[place(kind)])
-    }
-
-    pub(crate) fn seq(&self, kind: CardKind) -> u64 {
-        self.get(kind).map_or(0, Card::seq)
+impl Signing {
+    pub(super) fn load(known_until: Option<UnixMillis>) -> Self {
+        Self { known_until, ..Self::default() }
     }
 
     /// Others have seen a card of ours with this sequence: the next ones have larger ones.
-    pub(crate) const fn is_seen(&mut self, kind: CardKind, seq: u64) {
+    pub(super) const fn is_seen(&mut self, kind: CardKind, seq: u64) {
         self.floors[place(kind)] = seq.saturating_add(1);
     }
 }
 
 impl Mesh {
-    /// Our card for contacts, once [`crate::Input::Started`] was handled.
-    pub fn own_contact_card(&self) -> Option<&Card> {
-        self.people.own_cards.get(CardKind::Contact)
-    }
-
     /// Works with other secrets. Links rest on the identity alone, so they stay.
     pub(crate) fn keyring_changed<R: Read>(
         &mut self,
@@ -98,8 +70,8 @@ impl Mesh {
     /// Signs each card anew that would say something else now.
     pub(crate) fn refresh_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let outdated = |kind: &CardKind| {
-            self.people.own_cards.get(*kind).is_none_or(|card| {
-                !self.is_said_by(card) || card.seq() < self.people.own_cards.floors[place(*kind)]
+            self.people.own_card(*kind).is_none_or(|card| {
+                !self.is_said_by(card) || card.seq() < self.relations.signing.floors[place(*kind)]
             })
         };
         let mut kinds: Vec<CardKind> = KINDS.into_iter().filter(outdated).collect();
@@ -119,10 +91,10 @@ impl Mesh {
             && named.iter().all(|relay| self.relays.is_own(&relay.key()))
             && self.relays_for_card().is_empty();
         if !goes_on {
-            self.people.own_cards.held_since = None;
+            self.relations.signing.held_since = None;
             return false;
         }
-        let since = *self.people.own_cards.held_since.get_or_insert(now);
+        let since = *self.relations.signing.held_since.get_or_insert(now);
         let until = self.registered_by(since).filter(|until| now < *until);
         self.next_tick = self.next_tick.min(until.unwrap_or(self.next_tick));
         until.is_some()
@@ -130,26 +102,26 @@ impl Mesh {
 
     /// A relay may have been waited for long enough.
     pub(crate) fn wake_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        if self.people.own_cards.held_since.is_some() {
+        if self.relations.signing.held_since.is_some() {
             self.refresh_own_cards(step);
         }
     }
 
     /// Signs both cards with larger sequences.
-    pub(crate) fn renew_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
+    pub(super) fn renew_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         self.sign_own_cards(step, &KINDS);
     }
 
     /// Signs these cards anew; the other stays as it is, if there is one.
-    pub(crate) fn sign_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>, kinds: &[CardKind]) {
+    fn sign_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>, kinds: &[CardKind]) {
         if kinds.is_empty() {
             return;
         }
         let [Some(intro), Some(contact)] = KINDS.map(|kind| {
-            let stays = self.people.own_cards.get(kind).filter(|_| !kinds.contains(&kind)).cloned();
+            let stays = self.people.own_card(kind).filter(|_| !kinds.contains(&kind)).cloned();
             stays.or_else(|| {
                 let seq = self.next_seq(kind, step.now);
-                self.people.copies.signed(kind, seq);
+                self.relations.copies.signed(kind, seq);
                 self.sign_card(kind, seq)
             })
         }) else {
@@ -164,14 +136,14 @@ impl Mesh {
             (card.contact_mailbox(), part)
         };
         let is_now = way(&contact);
-        let before = self.people.own_cards.cards.replace([intro, contact]);
+        let before = self.people.replace_own_cards(Some([intro, contact]));
         for id in self.links.ids() {
             self.send_own_card(step, id, 0);
         }
         self.relays.look_again();
         // By the old card they would leave things where we do not look, or nowhere.
         if before.is_some_and(|[_, contact]| way(&contact) != is_now) {
-            self.send_card_to_all(step);
+            self.relations.send_card_to_all(step);
         }
         // Without a relay no drop has it for those who look.
         if self.relays_for_card().is_empty() {
@@ -182,9 +154,9 @@ impl Mesh {
     /// The sequence of the next card of a kind.
     // req: IDN-44
     fn next_seq(&mut self, kind: CardKind, now: Now) -> u64 {
-        let last = self.people.own_cards.get(kind).map(Card::seq);
+        let last = self.people.own_card(kind).map(Card::seq);
         let last =
-            last.max(Some(self.people.own_cards.floors[place(kind)]).filter(|&floor| floor > 0));
+            last.max(Some(self.relations.signing.floors[place(kind)]).filter(|&floor| floor > 0));
         // req: IDN-50
         if let Some(last) = last.filter(|last| self.doubts_clock(*last, now)) {
             return last.saturating_add(1);
@@ -220,13 +192,13 @@ impl Mesh {
     pub(crate) fn card_is_out<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let keys = self.own_contact_card().map(Card::sealing_keys).unwrap_or_default();
         let Some(until) = keys.iter().map(|key| key.not_after).max() else { return };
-        let before = self.people.own_cards.known_until.replace(until);
+        let before = self.relations.signing.known_until.replace(until);
         if before == Some(until) {
             return;
         }
         step.write(Write::KeyKnownUntil(until));
         if before.is_some_and(|ended| ended <= step.now.wall) {
-            self.send_card_to_all(step);
+            self.relations.send_card_to_all(step);
         }
     }
 
@@ -289,31 +261,6 @@ impl Mesh {
         Card::sign(draft, &keys.identity, &mailboxes).ok()
     }
 
-    /// Sends the card that this peer may have, unless it has it already.
-    pub(crate) fn send_own_card<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, held: u64) {
-        let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else { return };
-        let accepted = self.is_accepted(&identity);
-        // req: GSP-08
-        let kind = if accepted { CardKind::Contact } else { CardKind::Intro };
-        let (Some(link), Some(card)) = (self.links.get_mut(&id), self.people.own_cards.get(kind))
-        else {
-            return;
-        };
-        // req: GSP-09
-        if accepted && held >= card.seq() {
-            return;
-        }
-        let shown = &mut link.shown[usize::from(accepted)];
-        // Otherwise a small frame, repeated, would bring a card each time.
-        // req: GSP-40
-        if *shown == Some(card.seq()) {
-            return;
-        }
-        *shown = Some(card.seq());
-        let card = CardBytes::try_from(card.as_bytes()).expect("a card is within its own limit");
-        step.ready.links.push(LinkAction::Send(id, Frame::Card(tortalk_wire::Card { card })));
-    }
-
     pub(crate) fn set_own_name<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -323,5 +270,19 @@ impl Mesh {
         self.config.name = new_name;
         self.refresh_own_cards(step);
         Ok(Outcome::Done)
+    }
+
+    /// Signs new cards when those in the drops are about to be forgotten.
+    pub(crate) fn refresh_old_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        // req: RLC-07
+        if !self.relays.has_own() || !self.clock.is_steady(step.now) {
+            return;
+        }
+        let is_old = |kind: &CardKind| {
+            let signed_at = UnixMillis(self.people.own_seq(*kind));
+            step.now.wall >= signed_at.saturating_add(CARD_AGAIN_AFTER)
+        };
+        let old: Vec<CardKind> = KINDS.into_iter().filter(is_old).collect();
+        self.sign_own_cards(step, &old);
     }
 }

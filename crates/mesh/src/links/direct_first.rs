@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use tortalk_model::limits::DIRECT_FIRST;
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
 
-use crate::mesh::Mesh;
+use super::Links;
 use crate::write::{HeldEnvelope, Purpose};
 
 /// Since when envelopes of ours wait for their linked recipient alone.
@@ -23,7 +23,7 @@ impl DirectFirst {
         }
     }
 
-    pub(super) fn forget(&mut self, id: &EnvelopeId) {
+    fn forget(&mut self, id: &EnvelopeId) {
         self.since.remove(id);
     }
 
@@ -43,7 +43,7 @@ impl DirectFirst {
     }
 }
 
-impl Mesh {
+impl Links {
     /// Whether a held envelope may go other ways than to its recipient directly:
     /// to carriers, and to relays (CAR-15).
     pub(crate) fn may_go_round(&self, held: &HeldEnvelope, now: MonoMillis) -> bool {
@@ -59,10 +59,10 @@ impl Mesh {
         recipient: &IdentityKey,
         now: MonoMillis,
     ) -> Option<MonoMillis> {
-        let links = self.links.values().filter(|link| link.peer.identity == *recipient);
+        let links = self.values().filter(|link| link.peer.identity == *recipient);
         let ready = links.filter(|link| link.takes_envelopes()).filter_map(|link| link.ready_at);
         let ready = ready.min()?;
-        let since = self.carrying.direct_first.since.get(id);
+        let since = self.direct_first.since.get(id);
         let until = since.map_or(ready, |since| ready.max(*since)) + DIRECT_FIRST;
         (now < until).then_some(until)
     }
@@ -70,7 +70,7 @@ impl Mesh {
     /// From now on an envelope of ours is for its recipient alone for a while, if
     /// the recipient is here: it is new, was handed over, or was stored there.
     pub(crate) fn direct_first(&mut self, held: &HeldEnvelope, now: MonoMillis) {
-        let is_here = self.links.values().any(|link| link.peer.identity == held.contact);
+        let is_here = self.values().any(|link| link.peer.identity == held.contact);
         if is_here && held.purpose != Purpose::Carried {
             self.direct_first_for(held.envelope.id(), now);
         }
@@ -78,26 +78,30 @@ impl Mesh {
 
     /// As above, about an envelope of ours whose recipient is here.
     pub(crate) fn direct_first_for(&mut self, id: EnvelopeId, now: MonoMillis) {
-        self.carrying.direct_first.start(id, now);
+        self.direct_first.start(id, now);
     }
 
-    pub(super) fn wake_direct_first(&mut self, now: MonoMillis) {
-        let mut over = self.carrying.direct_first.wake(now);
-        for link in self.links.values_mut() {
+    /// An envelope is not held any more.
+    pub(crate) fn forget_envelope(&mut self, id: &EnvelopeId) {
+        self.direct_first.forget(id);
+    }
+
+    /// Whether something may go round from now on that might not before.
+    pub(crate) fn wake_direct_first(&mut self, now: MonoMillis) -> bool {
+        let mut over = self.direct_first.wake(now);
+        for link in self.values_mut() {
             if !link.direct_over && link.ready_at.is_some_and(|at| now >= at + DIRECT_FIRST) {
                 link.direct_over = true;
                 over = true;
             }
         }
-        if over {
-            self.look_for_offers_again();
-        }
+        over
     }
 
-    pub(super) fn direct_first_deadline(&self) -> Option<MonoMillis> {
-        let links = self.links.values().filter(|link| !link.direct_over);
+    pub(crate) fn direct_first_deadline(&self) -> Option<MonoMillis> {
+        let links = self.values().filter(|link| !link.direct_over);
         let links = links.filter_map(|link| link.ready_at);
-        let envelope = self.carrying.direct_first.queue.front().map(|(since, _)| *since);
+        let envelope = self.direct_first.queue.front().map(|(since, _)| *since);
         links.chain(envelope).min().map(|since| since + DIRECT_FIRST)
     }
 }

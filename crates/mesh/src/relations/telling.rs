@@ -4,11 +4,10 @@
 //! There may be thousands of them, and each card is signed and sealed by itself. So it goes
 //! to a few at a time, and who is still to get it is in the store.
 
-use core::ops::Bound;
-
 use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_seal::{Body, BodyType};
 
+use super::Relations;
 use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
 use crate::read::Read;
@@ -20,7 +19,7 @@ const FEW: usize = 8;
 
 /// How far our newest card has come among the contacts.
 #[derive(Default)]
-pub(crate) struct Telling {
+pub(super) struct Telling {
     /// Who is still to get it.
     owed: Option<CardOwed>,
     /// What the store says of that.
@@ -32,27 +31,29 @@ pub(crate) struct Telling {
 }
 
 impl Telling {
-    pub(crate) fn load(owed: Option<CardOwed>) -> Self {
+    pub(super) fn load(owed: Option<CardOwed>) -> Self {
         Self { owed, stored: owed, since: MonoMillis(0), is_new: owed.is_some() }
     }
 }
 
-impl Mesh {
+impl Relations {
     /// Has our newest card given to every contact, from now on, or as soon as our relays
     /// have the mailbox that it names.
     pub(crate) fn send_card_to_all<R: Read>(&mut self, step: &Step<'_, R>) {
-        if self.people.telling.owed != Some(CardOwed::BEGIN) {
-            self.people.telling.since = step.now.mono;
+        if self.telling.owed != Some(CardOwed::BEGIN) {
+            self.telling.since = step.now.mono;
         }
-        (self.people.telling.owed, self.people.telling.is_new) = (Some(CardOwed::BEGIN), true);
+        (self.telling.owed, self.telling.is_new) = (Some(CardOwed::BEGIN), true);
     }
+}
 
+impl Mesh {
     /// When the next contact gets our card, if one is to.
     pub(crate) fn telling_deadline(&self, now: MonoMillis) -> Option<MonoMillis> {
-        self.people.telling.owed?;
+        self.relations.telling.owed?;
         self.own_contact_card()?;
         Some(
-            self.registered_by(self.people.telling.since)
+            self.registered_by(self.relations.telling.since)
                 .filter(|until| now < *until)
                 .unwrap_or(now),
         )
@@ -65,21 +66,21 @@ impl Mesh {
         step: &mut Step<'_, R>,
         is_woken: bool,
     ) -> Result<(), R::Error> {
-        let is_new = core::mem::take(&mut self.people.telling.is_new);
+        let is_new = core::mem::take(&mut self.relations.telling.is_new);
         let is_due = self.telling_deadline(step.now.mono).is_some_and(|at| step.now.mono >= at);
         if is_due && (is_new || is_woken) {
-            let count = if self.people.contacts.len() <= FEW { FEW } else { 1 };
+            let count = if self.people.all().len() <= FEW { FEW } else { 1 };
             self.give_cards_to(step, count)?;
         }
-        if self.people.telling.owed != self.people.telling.stored {
-            self.people.telling.stored = self.people.telling.owed;
-            step.write(Write::CardOwed(self.people.telling.owed));
+        if self.relations.telling.owed != self.relations.telling.stored {
+            self.relations.telling.stored = self.relations.telling.owed;
+            step.write(Write::CardOwed(self.relations.telling.owed));
         }
         Ok(())
     }
 
     /// Gives our card to so many of those who are still to get it.
-    pub(crate) fn give_cards_to<R: Read>(
+    pub(super) fn give_cards_to<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         count: usize,
@@ -89,23 +90,20 @@ impl Mesh {
         for _ in 0..count {
             let Some(contact) = self.next_without_card() else { break };
             self.give_card(step, &contact, card.clone())?;
-            self.people.telling.owed = Some(CardOwed { after: Some(contact) });
+            self.relations.telling.owed = Some(CardOwed { after: Some(contact) });
         }
         if self.next_without_card().is_none() {
-            self.people.telling.owed = None;
+            self.relations.telling.owed = None;
         }
         Ok(())
     }
 
     fn next_without_card(&self) -> Option<IdentityKey> {
-        let from = self.people.telling.owed?.after.map_or(Bound::Unbounded, Bound::Excluded);
-        let mut rest =
-            self.people.contacts.range((from, Bound::Unbounded)).map(|(identity, _)| *identity);
-        rest.find(|identity| self.is_accepted(identity))
+        self.people.accepted_after(self.relations.telling.owed?.after)
     }
 
     /// Gives our newest card to one contact.
-    pub(crate) fn send_card_to<R: Read>(
+    pub(super) fn send_card_to<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         contact: &IdentityKey,

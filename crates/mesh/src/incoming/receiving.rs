@@ -1,29 +1,24 @@
 //! Taking an envelope in: every check of spec/gossip.md section 6, in its order.
 
-use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
-use std::sync::Arc;
-
 use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
-use tortalk_model::hash::{self, label};
 use tortalk_model::limits::RECEIPT_AGAIN_AFTER;
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId};
-use tortalk_seal::{Body, OpenError, OpenedMessage, ReceiptEntry, ReceiptKind, open};
+use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_seal::{Body, OpenError, OpenedMessage, open};
 use tortalk_wire::{Ack, AckResult, Frame, Msg, RefusalReason};
 
+use super::requests::Bringer;
 use crate::carrying::Beside;
-use crate::delivery::{DeliveryState, proof_of, remember_until};
+use crate::delivery::remember_until;
 use crate::input::LinkId;
 use crate::links::Link;
-use crate::mesh::{CommandResult, Mesh};
-use crate::people::contacts::CardSource;
-use crate::people::requests::Bringer;
+use crate::mesh::Mesh;
+use crate::people::CardSource;
 use crate::read::Read;
-use crate::ready::{CommandError, Event, LinkAction, Outcome};
+use crate::ready::{Event, LinkAction};
 use crate::step::Step;
 use crate::verdict::Verdict;
-use crate::write::{Evidence, IncomingMessage, Write};
+use crate::write::{IncomingMessage, Write};
 
 /// Malformed envelopes that a link may bring before it is closed.
 const MALFORMED_MAX: u32 = 8;
@@ -37,7 +32,7 @@ const STORED_BESIDE_BYTES: usize = 512;
 impl Mesh {
     /// An envelope came in on a link. Its acknowledgement is made ready together
     /// with the writes that it speaks of.
-    pub(crate) fn receive<R: Read>(
+    pub(super) fn receive<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
@@ -46,7 +41,7 @@ impl Mesh {
         let beside = Beside::of(&msg);
         let bytes = msg.envelope.into_vec();
         let envelope_id = Envelope::id_of(&bytes);
-        self.has_come(&envelope_id);
+        self.carrying.has_come(&envelope_id);
         let verdict = match Envelope::parse(bytes) {
             Ok(envelope) => self.take_in(step, id, &envelope, &beside)?,
             // req: GSP-23
@@ -88,7 +83,7 @@ impl Mesh {
         else {
             return Ok(Verdict::refused(RefusalReason::Busy));
         };
-        let accepted = self.is_accepted(&peer);
+        let accepted = self.people.is_accepted(&peer);
         let mailbox = envelope.header().mailbox;
         let proved = mailbox == self.keyring.intro_mailbox.public()
             || (accepted && self.contact_mailboxes(step.now).any(|ours| ours.public() == mailbox));
@@ -110,7 +105,7 @@ impl Mesh {
         if seen {
             // Whoever sends it again may lack its receipt.
             if let Ok(opened) = self.open(envelope)
-                && self.is_accepted(&opened.sender())
+                && self.people.is_accepted(&opened.sender())
             {
                 self.deliver(step, &opened)?;
                 self.purge_backwards(id, envelope.id(), &opened);
@@ -137,7 +132,7 @@ impl Mesh {
         // contact; who is none, or is blocked, sees no difference to a mailbox
         // that does not exist. Others may ask to be one.
         // req: GSP-26
-        if !self.is_accepted(&opened.sender()) {
+        if !self.people.is_accepted(&opened.sender()) {
             let bringer = Bringer::Peer { identity: peer, address };
             return self.take_request(step, bringer, envelope, &opened);
         }
@@ -150,7 +145,7 @@ impl Mesh {
 
     /// Delivers what was in an envelope. Unless that is refused, the envelope is known from then
     /// on.
-    pub(crate) fn deliver_from<R: Read>(
+    pub(super) fn deliver_from<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         envelope: &Envelope,
@@ -174,7 +169,7 @@ impl Mesh {
         }
     }
 
-    pub(crate) fn open(&self, envelope: &Envelope) -> Result<OpenedMessage, OpenError> {
+    pub(super) fn open(&self, envelope: &Envelope) -> Result<OpenedMessage, OpenError> {
         let secret = self.keyring.sealing_secret(envelope.header().key_id);
         open(envelope, secret.ok_or(OpenError::OtherKey)?, &self.me())
     }
@@ -185,12 +180,12 @@ impl Mesh {
         link_allows && self.strangers_opens.take(now)
     }
 
-    pub(crate) fn deliver<R: Read>(
+    fn deliver<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
-        self.is_heard_of(&opened.sender(), step.now.mono);
+        self.relays.is_heard_of(&opened.sender(), step.now.mono);
         if let Body::Receipt(entries) = opened.body() {
             self.take_receipts(step, opened, entries)?;
             return Ok(Verdict::STORED);
@@ -204,7 +199,7 @@ impl Mesh {
             self.note_chain(step, opened)?;
             // req: DLV-09
             if waited && same {
-                self.confirm(opened);
+                self.messages.confirm(opened);
             }
             return Ok(Verdict::DUPLICATE);
         }
@@ -223,7 +218,7 @@ impl Mesh {
         }
         self.store_message(step, opened);
         self.note_chain(step, opened)?;
-        self.confirm(opened);
+        self.messages.confirm(opened);
         // Whoever asks lacks our card, whatever they had before.
         // req: REQ-24
         if matches!(opened.body(), Body::ContactRequest { .. }) {
@@ -268,21 +263,6 @@ impl Mesh {
         }
     }
 
-    /// Notes that the sender is to have a receipt, if its body is one to confirm;
-    /// made at the end of the batch.
-    fn confirm(&mut self, opened: &OpenedMessage) {
-        // req: DLV-11, SEA-37
-        if !is_confirmed(opened.body()) {
-            return;
-        }
-        let entry = ReceiptEntry {
-            message_id: opened.message_id(),
-            signed_hash: opened.signed_hash(),
-            kind: ReceiptKind::Delivered,
-        };
-        self.messages.receipts.add(opened.sender(), entry);
-    }
-
     /// Takes the card in a contact's message, if it is one: the message counts in any case.
     // req: GSP-51
     fn take_sealed_card<R: Read>(
@@ -298,111 +278,10 @@ impl Mesh {
         }
         Ok(())
     }
-
-    fn take_receipts<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        opened: &OpenedMessage,
-        entries: &[ReceiptEntry],
-    ) -> Result<(), R::Error> {
-        let proof = proof_of(opened);
-        // What an entry adds has to be known to those after it.
-        let mut messages = BTreeMap::new();
-        for entry in entries {
-            if let Entry::Vacant(place) = messages.entry(entry.message_id)
-                && let Some(message) = step.outgoing(&entry.message_id)?
-            {
-                place.insert((DeliveryState::of(&message), message));
-            }
-            let Some((_, message)) = messages.get_mut(&entry.message_id) else { continue };
-            let hash = hash::labelled(label::SIGNED_HASH, &[&message.signed]);
-            // A receipt of anybody but the recipient, or for other words, is no
-            // evidence.
-            // req: DLV-05
-            if message.contact != opened.sender() {
-                continue;
-            }
-            // req: DLV-06
-            if hash != *entry.signed_hash.as_bytes() {
-                continue;
-            }
-            let said = |evidence: &Evidence| match evidence {
-                Evidence::Receipt { kind, .. } => *kind == entry.kind,
-                _ => false,
-            };
-            if message.evidence.iter().any(said) {
-                continue;
-            }
-            // req: DLV-13
-            let proof = Arc::clone(&proof);
-            let evidence = Evidence::Receipt { kind: entry.kind, at: step.now.wall, proof };
-            message.evidence.push(evidence.clone());
-            let message_id = entry.message_id;
-            step.write(Write::AddEvidence { message_id, evidence });
-            self.note_purges(step, &message_id)?;
-        }
-        for (message_id, (before, message)) in messages {
-            let state = DeliveryState::of(&message);
-            if state != before {
-                self.stop_trying(step, &message)?;
-                self.state_changed(step, message_id, message.contact, state);
-            }
-        }
-        Ok(())
-    }
-
-    /// The peer opens the answer to our pull; `count` is a bound, `End` decides.
-    pub(crate) fn push<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, count: u32) {
-        let Some(link) = self.links.get_mut(&id) else { return };
-        let already_open = link.push_open.replace(count).is_some();
-        // req: GSP-13
-        if already_open {
-            self.protocol_fault(step, id);
-        }
-    }
-
-    /// The peer has answered our pull.
-    pub(crate) fn end<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
-        let Some(link) = self.links.get_mut(&id) else { return };
-        let was_open = link.push_open.take().is_some();
-        // req: GSP-14
-        if !was_open {
-            self.protocol_fault(step, id);
-        }
-    }
-
-    pub(crate) fn mark_read<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        message_id: MessageId,
-    ) -> Result<CommandResult, R::Error> {
-        let Some(message) = step.incoming(&message_id)? else {
-            return Ok(Err(CommandError::NoSuchMessage));
-        };
-        if message.read {
-            return Ok(Ok(Outcome::Done));
-        }
-        step.write(Write::MarkRead(message_id));
-        // req: DLV-10
-        if self.config.read_receipts && is_confirmed(&message.body) {
-            let kind = ReceiptKind::Read;
-            let signed_hash = message.signed_hash;
-            self.messages
-                .receipts
-                .add(message.contact, ReceiptEntry { message_id, signed_hash, kind });
-        }
-        Ok(Ok(Outcome::Done))
-    }
 }
 
 /// Whether people see it: what is part of a conversation, and what somebody says
 /// who asks to be a contact.
 fn is_shown(body: &Body) -> bool {
     body.is_user_visible() || matches!(body, Body::ContactRequest { .. })
-}
-
-/// Whether a contact gets a receipt for it. A request of somebody who is a contact
-/// already gets no acceptance that would be one.
-fn is_confirmed(body: &Body) -> bool {
-    body.wants_receipt() || matches!(body, Body::ContactRequest { .. })
 }

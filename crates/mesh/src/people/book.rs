@@ -9,7 +9,7 @@ use super::Known;
 
 /// All contacts. Reading is that of a map; what changes names or people goes through here.
 #[derive(Default)]
-pub(crate) struct Book {
+pub(super) struct Book {
     known: BTreeMap<IdentityKey, Known>,
     /// How many have a name, in the form in which names are compared.
     called: BTreeMap<String, usize>,
@@ -17,30 +17,30 @@ pub(crate) struct Book {
 
 impl Book {
     /// Somebody is a contact from now on, or another one under the same key.
-    pub(crate) fn insert(&mut self, identity: IdentityKey, known: Known) {
+    pub(super) fn insert(&mut self, identity: IdentityKey, known: Known) {
         self.remove(&identity);
         *self.called.entry(known.alike.clone()).or_default() += 1;
         self.known.insert(identity, known);
     }
 
-    pub(crate) fn remove(&mut self, identity: &IdentityKey) -> Option<Known> {
+    pub(super) fn remove(&mut self, identity: &IdentityKey) -> Option<Known> {
         let gone = self.known.remove(identity)?;
         self.forget_name(&gone.alike);
         Some(gone)
     }
 
     /// For everything but their name.
-    pub(crate) fn get_mut(&mut self, identity: &IdentityKey) -> Option<&mut Known> {
+    pub(super) fn get_mut(&mut self, identity: &IdentityKey) -> Option<&mut Known> {
         self.known.get_mut(identity)
     }
 
     /// For everything but their names.
-    pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut Known> {
+    pub(super) fn values_mut(&mut self) -> impl Iterator<Item = &mut Known> {
         self.known.values_mut()
     }
 
     /// They are called so from now on.
-    pub(crate) fn call(&mut self, identity: &IdentityKey, name: &str) {
+    pub(super) fn call(&mut self, identity: &IdentityKey, name: &str) {
         let Some(known) = self.known.get_mut(identity) else { return };
         name.clone_into(&mut known.contact.name);
         let alike = tortalk_alike::name(name);
@@ -50,7 +50,7 @@ impl Book {
     }
 
     /// Whether anybody but `identity` has this name, which is in the form for comparing.
-    pub(crate) fn is_taken(&self, alike: &str, identity: &IdentityKey) -> bool {
+    pub(super) fn is_taken(&self, alike: &str, identity: &IdentityKey) -> bool {
         let own = self.known.get(identity).is_some_and(|known| known.alike == alike);
         self.called.get(alike).is_some_and(|&count| count > usize::from(own))
     }

@@ -18,7 +18,7 @@ impl Mesh {
         step: &mut Step<'_, R>,
         identity: IdentityKey,
     ) -> Result<CommandResult, R::Error> {
-        if !self.people.contacts.contains_key(&identity) {
+        if self.people.get(&identity).is_none() {
             return Ok(Err(CommandError::NotAContact));
         }
         // req: REQ-25
@@ -29,7 +29,7 @@ impl Mesh {
             }
         }
         self.messages.forget_receipts(&identity);
-        let known = self.people.contacts.remove(&identity);
+        let known = self.people.remove(&identity);
         let recovery = known.map(|known| known.contact.recovery).unwrap_or_default();
         if let Some(ended) = recovery.ended {
             self.refuse_from_now_on(step, identity, (recovery.hash, ended));
@@ -38,8 +38,8 @@ impl Mesh {
         step.write(Write::DropContact(identity));
         step.ready.events.push(Event::ContactRemoved { identity });
         // What they proved and were shown was for a contact.
-        for id in self.links_with(&identity) {
-            self.close(step, id, ByeReason::Policy);
+        for id in self.links.with(&identity) {
+            self.links.close(step, id, ByeReason::Policy);
         }
         Ok(Ok(Outcome::Done))
     }

@@ -4,39 +4,19 @@
 
 use tortalk_keys::card::Card;
 use tortalk_keys::recovery::Heir;
-use tortalk_model::limits::PLACE_TAKEN_AGAIN_AFTER;
-use tortalk_model::{ChainId, IdentityKey, Now, RecoveryHash, entropy};
+use tortalk_model::{ChainId, IdentityKey, RecoveryHash, entropy};
 use tortalk_seal::BodyType;
 use tortalk_wire::ByeReason;
 
 use crate::delivery::DeliveryState;
 use crate::mesh::Mesh;
-use crate::people::contacts::{CardSource, Known};
 use crate::people::names::short;
+use crate::people::{CardSource, Known};
 use crate::read::Read;
 use crate::ready::Event;
 use crate::records::{Ended, Recovery};
 use crate::step::Step;
 use crate::write::{Contact, Standing, Write};
-
-impl Known {
-    /// Learns the hash of their recovery key, if it is the first. Whether it is.
-    pub(crate) fn learn_recovery(&mut self, card: &Card) -> bool {
-        let hash = &mut self.contact.recovery.hash;
-        // req: IDN-60
-        if hash.is_some() {
-            return false;
-        }
-        *hash = card.recovery();
-        hash.is_some()
-    }
-
-    /// Whether this identity has taken another one's place so lately that it is not followed to
-    /// the next.
-    fn has_just_moved(&self, now: Now) -> bool {
-        self.moved_at.is_some_and(|at| now.mono < at + PLACE_TAKEN_AGAIN_AFTER)
-    }
-}
 
 impl Mesh {
     /// Looks at what a card says of identities that are nobody's any more, before the card is
@@ -57,13 +37,13 @@ impl Mesh {
         card: &Card,
     ) -> Result<(), R::Error> {
         let heir = card.identity();
-        if heir == self.me() || self.is_blocked(&heir) {
+        if heir == self.me() || self.people.is_blocked(&heir) {
             return Ok(());
         }
         // The latest first: who has followed them so far goes on from there.
         for statement in card.earlier().iter().rev() {
             let from = statement.identity;
-            let Some(known) = self.people.contacts.get_mut(&from) else { continue };
+            let Some(known) = self.people.get_mut(&from) else { continue };
             let ended = known.contact.recovery.ended;
             let followed = |heir: Heir| ended == Some(Ended::Moved(heir.identity));
             if statement.heir.is_some_and(followed) {
@@ -103,17 +83,14 @@ impl Mesh {
     /// Their own card may say that its identity is over.
     fn follow_end<R: Read>(&mut self, step: &mut Step<'_, R>, card: &Card) -> Result<(), R::Error> {
         let identity = card.identity();
-        let known = self
-            .people
-            .contacts
-            .get(&identity)
-            .filter(|known| known.contact.recovery.ended.is_none());
+        let known =
+            self.people.get(&identity).filter(|known| known.contact.recovery.ended.is_none());
         let Some(known) = known.filter(|known| !known.has_just_moved(step.now)) else {
             return Ok(());
         };
         let Some(hash) = known.contact.recovery.hash else { return Ok(()) };
         let Some(end) = card.end().filter(|end| end.holds(&hash)) else { return Ok(()) };
-        match end.heir.filter(|heir| !self.is_blocked(&heir.identity)) {
+        match end.heir.filter(|heir| !self.people.is_blocked(&heir.identity)) {
             Some(heir) if heir.identity == self.me() => Ok(()),
             Some(heir) => self.take_place(step, identity, (heir.identity, heir.recovery), None),
             None => {
@@ -132,7 +109,7 @@ impl Mesh {
         (heir, recovery): (IdentityKey, RecoveryHash),
         card: Option<&Card>,
     ) -> Result<(), R::Error> {
-        let talks = self.people.contacts.get(&heir).is_some_and(|known| known.card.is_some());
+        let talks = self.people.get(&heir).is_some_and(|known| known.card.is_some());
         if talks {
             // Two conversations with one person: both are there and stay.
             for text in self.end_contact(step, from, Ended::Moved(heir))? {
@@ -143,8 +120,8 @@ impl Mesh {
         let mut unsaid = self.take_back(step, &from)?;
         // They may have been added by their new address, and asked.
         unsaid.extend(self.take_back(step, &heir)?);
-        let Some(old) = self.people.contacts.remove(&from) else { return Ok(()) };
-        let added = self.people.contacts.remove(&heir);
+        let Some(old) = self.people.remove(&from) else { return Ok(()) };
+        let added = self.people.remove(&heir);
         let Contact { name, standing, added_at, .. } = old.contact;
         step.write(Write::TakePlace { heir, of: from });
         step.write(Write::ForgetHandedOver { peer: heir });
@@ -159,7 +136,7 @@ impl Mesh {
         let moved_at = Some(step.now.mono);
         let mut known = Known::new(contact);
         (known.intro_card, known.moved_at) = (intro_card, moved_at);
-        self.people.contacts.insert(heir, known);
+        self.people.insert(heir, known);
 
         if standing == Standing::Accepted {
             self.introduce_ourselves(step, &heir);
@@ -193,7 +170,7 @@ impl Mesh {
     ) -> Result<Vec<String>, R::Error> {
         let unsaid = self.take_back(step, &identity)?;
         self.messages.forget_receipts(&identity);
-        let Some(known) = self.people.contacts.get_mut(&identity) else { return Ok(unsaid) };
+        let Some(known) = self.people.get_mut(&identity) else { return Ok(unsaid) };
         known.contact.recovery.ended = Some(ended);
         known.contact.verified = false;
         if known.contact.standing == Standing::Accepted {
@@ -208,7 +185,7 @@ impl Mesh {
 
     /// An identity is nobody's any more: whoever comes with it is refused, and cannot even ask.
     // req: REQ-41
-    pub(crate) fn refuse_from_now_on<R: Read>(
+    pub(super) fn refuse_from_now_on<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: IdentityKey,
@@ -217,20 +194,15 @@ impl Mesh {
         self.messages.forget_receipts(&identity);
         let mut contact = self.new_contact(step, identity, short(&identity), Standing::Unwanted);
         contact.recovery = Recovery { hash, ended: Some(ended), ..Recovery::default() };
-        self.people.contacts.insert(identity, Known::new(contact));
+        self.people.insert(identity, Known::new(contact));
         self.contact_changed(step, &identity);
         self.close_links_with(step, &identity);
     }
 
     fn close_links_with<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
-        for id in self.links_with(identity) {
-            self.close(step, id, ByeReason::Policy);
+        for id in self.links.with(identity) {
+            self.links.close(step, id, ByeReason::Policy);
         }
-    }
-
-    /// What has become of somebody's identity, if it is nobody's any more.
-    pub(crate) fn ended(&self, identity: &IdentityKey) -> Option<Ended> {
-        self.people.contacts.get(identity)?.contact.recovery.ended
     }
 
     /// Gives up what was written to somebody and not delivered; what it said, in its order.
@@ -250,7 +222,7 @@ impl Mesh {
                 said.push(message.text);
             }
         }
-        let known = self.people.contacts.get_mut(identity);
+        let known = self.people.get_mut(identity);
         said.extend(known.and_then(|known| known.contact.asking.take()));
         said.retain(|text| !text.is_empty());
         Ok(said)
@@ -264,14 +236,14 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
-        if !core::mem::take(&mut self.people.is_heir) {
+        if !core::mem::take(&mut self.relations.is_heir) {
             return Ok(());
         }
         let greeting = self.keyring.recovery.greeting.clone();
-        for identity in self.people.contacts.keys().copied().collect::<Vec<_>>() {
+        for identity in self.people.ids().collect::<Vec<_>>() {
             let unsaid = self.take_back(step, &identity)?;
             let chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
-            let Some(known) = self.people.contacts.get_mut(&identity) else { continue };
+            let Some(known) = self.people.get_mut(&identity) else { continue };
             let contact = &mut known.contact;
             (contact.chain_id, contact.next_counter) = (chain_id, 1);
             (contact.requested, contact.their_chain, contact.verified) = (None, None, false);

@@ -8,14 +8,14 @@ use tortalk_seal::{Body, OpenedMessage, ReceiptKind};
 
 use crate::delivery::{Cause, DeliveryState, proof_of};
 use crate::mesh::Mesh;
-use crate::people::contacts::{CardSource, Known};
+use crate::people::{CardSource, Known};
 use crate::read::Read;
 use crate::ready::CommandError;
 use crate::step::Step;
 use crate::write::{Evidence, OutgoingMessage, Write};
 
 impl Mesh {
-    pub(crate) const fn check_request_text(text: &str) -> Result<(), CommandError> {
+    pub(super) const fn check_request_text(text: &str) -> Result<(), CommandError> {
         if text.len() > REQUEST_TEXT_BYTES_MAX {
             let (len, limit) = (text.len(), REQUEST_TEXT_BYTES_MAX);
             return Err(CommandError::RequestTooLong { len, limit });
@@ -27,13 +27,13 @@ impl Mesh {
     ///
     /// Without a text there is nothing to be asked before their intro card says
     /// to which key: they may be about to show that they have accepted us.
-    pub(crate) fn ask<R: Read>(
+    pub(super) fn ask<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
         text: String,
     ) -> Result<(), R::Error> {
-        let Some(known) = self.people.contacts.get(identity) else { return Ok(()) };
+        let Some(known) = self.people.get(identity) else { return Ok(()) };
         // req: REQ-01
         if known.card.is_some() {
             if !text.is_empty() {
@@ -72,8 +72,8 @@ impl Mesh {
         identity: &IdentityKey,
         text: String,
     ) {
-        let waits = self.waits_for_registration() && self.links_with(identity).is_empty();
-        let Some(known) = self.people.contacts.get_mut(identity) else { return };
+        let waits = self.waits_for_registration() && self.links.with(identity).is_empty();
+        let Some(known) = self.people.get_mut(identity) else { return };
         // req: REQ-30
         if waits {
             known.contact.asking = Some(text);
@@ -91,7 +91,7 @@ impl Mesh {
             let asking = known.contact.asking.as_ref();
             known.card.is_none() && asking.is_some_and(|text| has_intro || !text.is_empty())
         };
-        let waiting = self.people.contacts.values().filter(waiting);
+        let waiting = self.people.all().filter(waiting);
         for identity in waiting.map(|known| known.contact.identity).collect::<Vec<_>>() {
             self.ask_what_waits(step, &identity);
         }
@@ -100,9 +100,11 @@ impl Mesh {
     /// As above for one contact, whose intro card is here or who has something to
     /// be told.
     fn ask_what_waits<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
-        let Some(known) = self.people.contacts.get_mut(identity) else { return };
+        let Some(known) = self.people.get_mut(identity) else { return };
         let text = known.contact.asking.take();
-        if self.is_accepted(identity) && (text.is_some() || self.request_to(identity).is_none()) {
+        if self.people.is_accepted(identity)
+            && (text.is_some() || self.request_to(identity).is_none())
+        {
             self.request_when_answerable(step, identity, text.unwrap_or_default());
         }
     }
@@ -113,10 +115,10 @@ impl Mesh {
         identity: &IdentityKey,
         text: String,
     ) {
-        let Some(card) = self.people.own_cards.get(CardKind::Contact) else { return };
+        let Some(card) = self.people.own_card(CardKind::Contact) else { return };
         let body = Body::ContactRequest { card: card.as_bytes().to_vec(), text };
         let Some((message_id, _)) = self.compose(step, identity, body) else { return };
-        if let Some(known) = self.people.contacts.get_mut(identity) {
+        if let Some(known) = self.people.get_mut(identity) {
             known.contact.requested = Some(message_id);
         }
         self.contact_changed(step, identity);
@@ -134,7 +136,7 @@ impl Mesh {
     }
 
     fn request_to(&self, identity: &IdentityKey) -> Option<MessageId> {
-        self.people.contacts.get(identity).and_then(|known| known.contact.requested)
+        self.people.get(identity).and_then(|known| known.contact.requested)
     }
 
     /// Somebody's intro card is here: a request can be sealed to its key.
@@ -145,10 +147,10 @@ impl Mesh {
         card: Card,
         source: CardSource,
     ) {
-        if !self.is_accepted(identity) {
+        if !self.people.is_accepted(identity) {
             return;
         }
-        let Some(known) = self.people.contacts.get_mut(identity) else { return };
+        let Some(known) = self.people.get_mut(identity) else { return };
         if known.card.is_some() || card.contact().is_some() || card.identity() != *identity {
             return;
         }
@@ -160,11 +162,11 @@ impl Mesh {
         });
         if newer {
             known.intro_card = Some(card);
-            if self.learn_name(step, identity) || has_learned {
+            if self.people.learn_name(step, identity) || has_learned {
                 self.contact_changed(step, identity);
             }
-            self.look_again_for(identity);
-            self.consider(identity, Cause::Change);
+            self.links.look_again_for(identity);
+            self.messages.consider(identity, Cause::Change);
         }
         // Whoever is linked can answer there.
         // req: REQ-01
@@ -172,12 +174,12 @@ impl Mesh {
     }
 
     /// Their contact card is here: what waited to be said with a request is said.
-    pub(crate) fn say_what_waited<R: Read>(
+    pub(super) fn say_what_waited<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
     ) {
-        let waiting = self.people.contacts.get_mut(identity).and_then(|k| k.contact.asking.take());
+        let waiting = self.people.get_mut(identity).and_then(|k| k.contact.asking.take());
         if let Some(text) = waiting {
             // Nobody need be asked any more; words are words.
             if !text.is_empty() {
@@ -215,7 +217,7 @@ impl Mesh {
         }
         let message_id = *answered;
         let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
-        if let Some(known) = self.people.contacts.get_mut(&sender) {
+        if let Some(known) = self.people.get_mut(&sender) {
             known.contact.requested = None;
         }
         self.contact_changed(step, &sender);
@@ -228,9 +230,9 @@ impl Mesh {
         let evidence = Evidence::Receipt { kind, at, proof: proof_of(opened) };
         message.evidence.push(evidence.clone());
         step.write(Write::AddEvidence { message_id, evidence });
-        self.note_purges(step, &message_id)?;
+        self.relays.note_purges(step, &message_id)?;
         self.stop_trying(step, &message)?;
-        self.state_changed(step, message_id, sender, DeliveryState::of(&message));
+        step.state_changed(message_id, sender, DeliveryState::of(&message));
         Ok(())
     }
 }

@@ -16,11 +16,12 @@ use tortalk_model::limits::{CARD_AHEAD_MAX, RESEND_ANSWERED_AGAIN_AFTER, RESEND_
 use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, entropy};
 use tortalk_seal::{Body, ResendRequest};
 
+use super::Relations;
 use crate::delivery::DeliveryState;
 use crate::input::PeerAuth;
 use crate::keyring::Keyring;
 use crate::mesh::Mesh;
-use crate::people::own_cards::{KINDS, OwnCards, place};
+use crate::people::{KINDS, People, place};
 use crate::read::Read;
 use crate::ready::{Elsewhere, Event};
 use crate::step::Step;
@@ -45,7 +46,7 @@ const ASKED_AGAIN_AFTER: Duration =
 const SIGNED_MAX: usize = 64;
 
 /// What is known of other copies, in this run.
-pub(crate) struct Copies {
+pub(super) struct Copies {
     /// The sign that tells most, and until when it holds.
     sign: Option<(Elsewhere, MonoMillis)>,
     /// Somebody has shown a card of ours that we never signed.
@@ -78,8 +79,9 @@ struct Asked {
 
 impl Copies {
     /// Begins with the own cards in the store.
-    pub(crate) fn begin(own: &OwnCards) -> Self {
-        let cards = KINDS.map(|kind| Signed { up_to: own.seq(kind), since: BTreeSet::new() });
+    pub(super) fn begin(people: &People) -> Self {
+        let cards =
+            KINDS.map(|kind| Signed { up_to: people.own_seq(kind), since: BTreeSet::new() });
         Self { sign: None, is_older: false, cards, asked: BTreeMap::new() }
     }
 
@@ -88,7 +90,7 @@ impl Copies {
     }
 
     /// A card was signed here.
-    pub(crate) fn signed(&mut self, kind: CardKind, seq: u64) {
+    pub(super) fn signed(&mut self, kind: CardKind, seq: u64) {
         let signed = self.of(kind);
         signed.since.insert(seq);
         if signed.since.len() > SIGNED_MAX
@@ -105,47 +107,26 @@ impl Copies {
     }
 
     /// All that others may show from now on is known.
-    fn know_all(&mut self, own: &OwnCards) {
+    fn know_all(&mut self, people: &People) {
         for kind in KINDS {
-            self.of(kind).up_to = own.seq(kind);
+            self.of(kind).up_to = people.own_seq(kind);
         }
     }
 }
 
-impl Mesh {
-    /// How another copy of this profile has shown itself, while that holds.
-    pub fn elsewhere(&self) -> Option<Elsewhere> {
-        self.people.copies.sign.map(|(how, _)| how)
-    }
-
-    /// Whether others know more of this profile than it does itself. The driver does then
-    /// what it does for a copy (see [`crate::Input::Copied`]), once in a run: a contact
-    /// could say so again and again.
-    pub const fn is_older_copy(&self) -> bool {
-        self.people.copies.is_older
-    }
-
+impl Relations {
     fn found_elsewhere<R: Read>(&mut self, step: &mut Step<'_, R>, how: Elsewhere) {
         let new = (how, step.now.mono + how.holds_for());
-        let before = self.people.copies.sign;
+        let before = self.copies.sign;
         let sign = match before {
             None | Some((Elsewhere::Card, _)) => new,
             // Whoever is at work has signed that card.
             Some(known) if how == Elsewhere::Card => known,
             Some((known, _)) => (known.max(how), new.1),
         };
-        self.people.copies.sign = Some(sign);
+        self.copies.sign = Some(sign);
         if before.is_none_or(|(known, _)| known != sign.0) {
             step.ready.events.push(Event::ProfileElsewhere { how: Some(sign.0) });
-        }
-    }
-
-    /// Whoever is linked with us may be us. An address of our own leads to this very
-    /// process, and that is no copy.
-    // req: GSP-49
-    pub(crate) fn look_for_ourselves<R: Read>(&mut self, step: &mut Step<'_, R>, peer: PeerAuth) {
-        if peer.identity == self.me() && !self.links.is_own_name(peer.instance_id) {
-            self.found_elsewhere(step, Elsewhere::Link);
         }
     }
 
@@ -160,6 +141,29 @@ impl Mesh {
             self.found_elsewhere(step, Elsewhere::Relay);
         }
     }
+}
+
+impl Mesh {
+    /// How another copy of this profile has shown itself, while that holds.
+    pub fn elsewhere(&self) -> Option<Elsewhere> {
+        self.relations.copies.sign.map(|(how, _)| how)
+    }
+
+    /// Whether others know more of this profile than it does itself. The driver does then
+    /// what it does for a copy (see [`crate::Input::Copied`]), once in a run: a contact
+    /// could say so again and again.
+    pub const fn is_older_copy(&self) -> bool {
+        self.relations.copies.is_older
+    }
+
+    /// Whoever is linked with us may be us. An address of our own leads to this very
+    /// process, and that is no copy.
+    // req: GSP-49
+    pub(crate) fn look_for_ourselves<R: Read>(&mut self, step: &mut Step<'_, R>, peer: PeerAuth) {
+        if peer.identity == self.me() && !self.links.is_own_name(peer.instance_id) {
+            self.relations.found_elsewhere(step, Elsewhere::Link);
+        }
+    }
 
     /// A relay or a contact has a card of ours with this sequence.
     pub(crate) fn own_card_seen<R: Read>(
@@ -170,17 +174,17 @@ impl Mesh {
     ) {
         // Whoever makes up a sequence far ahead would make all later cards worthless.
         let believable = seq <= step.now.wall.saturating_add(CARD_AHEAD_MAX).0;
-        if !believable || !self.people.copies.is_news(kind, seq) {
+        if !believable || !self.relations.copies.is_news(kind, seq) {
             return;
         }
         // req: RLC-06, GSP-48
-        if seq > self.people.own_cards.seq(kind) {
-            self.people.own_cards.is_seen(kind, seq);
+        if seq > self.people.own_seq(kind) {
+            self.relations.signing.is_seen(kind, seq);
             self.refresh_own_cards(step);
         }
-        self.people.copies.know_all(&self.people.own_cards);
-        self.people.copies.is_older = true;
-        self.found_elsewhere(step, Elsewhere::Card);
+        self.relations.copies.know_all(&self.people);
+        self.relations.copies.is_older = true;
+        self.relations.found_elsewhere(step, Elsewhere::Card);
     }
 
     /// This profile is a copy: what was said since it was made is asked for, and
@@ -195,7 +199,7 @@ impl Mesh {
         for id in self.links.ids() {
             self.say_hello(step, id);
         }
-        for known in self.people.contacts.values_mut() {
+        for known in self.people.all_mut() {
             known.contact.chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
             known.contact.next_counter = 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
@@ -203,15 +207,15 @@ impl Mesh {
         // Before they are asked: what they seal by a card of the other copy may be for a
         // key that is not here.
         self.renew_own_cards(step);
-        self.send_card_to_all(step);
+        self.relations.send_card_to_all(step);
         self.give_cards_to(step, usize::MAX)?;
-        self.people.copies.know_all(&self.people.own_cards);
+        self.relations.copies.know_all(&self.people);
         self.ask_all_for_later(step);
         Ok(())
     }
 
     fn ask_all_for_later<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        for contact in self.people.contacts.keys().copied().collect::<Vec<_>>() {
+        for contact in self.people.ids().collect::<Vec<_>>() {
             self.ask_for_later(step, &contact, false);
         }
     }
@@ -223,7 +227,7 @@ impl Mesh {
         contact: &IdentityKey,
         again: bool,
     ) {
-        let known = self.people.contacts.get(contact).filter(|_| self.is_accepted(contact));
+        let known = self.people.get(contact).filter(|_| self.people.is_accepted(contact));
         // Who has not accepted us has written nothing.
         let Some(known) = known.filter(|known| known.card.is_some()) else { return };
         let chain = known.contact.their_chain.as_ref();
@@ -232,7 +236,7 @@ impl Mesh {
         let request = ResendRequest { chain_id, from, to: u64::MAX };
         if let Some((id, _)) = self.compose(step, contact, Body::ResendRequest(request)) {
             let at = step.now.mono;
-            self.people.copies.asked.insert(*contact, Asked { id, at, from, again });
+            self.relations.copies.asked.insert(*contact, Asked { id, at, from, again });
         }
     }
 
@@ -240,27 +244,27 @@ impl Mesh {
     /// where there was no answer, or one that was as long as one may be.
     pub(crate) fn wake_copies<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.mono;
-        if let Some((how, _)) = self.people.copies.sign.take_if(|(_, until)| now >= *until) {
+        if let Some((how, _)) = self.relations.copies.sign.take_if(|(_, until)| now >= *until) {
             step.ready.events.push(Event::ProfileElsewhere { how: None });
             // What came while two were at work went to one of them.
             if how != Elsewhere::Card {
                 self.ask_all_for_later(step);
             }
         }
-        if let Some((_, until)) = self.people.copies.sign {
+        if let Some((_, until)) = self.relations.copies.sign {
             self.next_tick = self.next_tick.min(until);
         }
-        let asked = self.people.copies.asked.iter().map(|(contact, asked)| (*contact, *asked));
+        let asked = self.relations.copies.asked.iter().map(|(contact, asked)| (*contact, *asked));
         let due = asked.filter(|(_, asked)| now >= asked.at + ASKED_AGAIN_AFTER);
         for (contact, asked) in due.collect::<Vec<_>>() {
             let question = step.store.outgoing(&asked.id)?;
             if question.is_some_and(|message| !DeliveryState::of(&message).is_final()) {
                 // It is on its way still.
-                self.people.copies.asked.insert(contact, Asked { at: now, ..asked });
+                self.relations.copies.asked.insert(contact, Asked { at: now, ..asked });
                 continue;
             }
-            self.people.copies.asked.remove(&contact);
-            let known = self.people.contacts.get(&contact);
+            self.relations.copies.asked.remove(&contact);
+            let known = self.people.get(&contact);
             let chain = known.and_then(|known| known.contact.their_chain.as_ref());
             let came = chain.map_or(1, |chain| chain.next).saturating_sub(asked.from);
             if came >= RESEND_MESSAGES_MAX as u64 || came == 0 && !asked.again {

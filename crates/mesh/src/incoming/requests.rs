@@ -1,0 +1,136 @@
+//! What somebody wrote who is no contact: every check of a request (spec/contacts.md), in its
+//! order.
+
+use core::net::IpAddr;
+
+use tortalk_keys::card::Card;
+use tortalk_model::envelope::Envelope;
+use tortalk_model::limits::{
+    REQUEST_AGAIN_AFTER, REQUEST_RECEIPTS_MAX, REQUEST_RETRY_AFTER_S, REQUESTS_MAX,
+};
+use tortalk_model::{IdentityKey, RelayKey};
+use tortalk_seal::{Body, OpenedMessage, ReceiptEntry, ReceiptKind};
+use tortalk_wire::RefusalReason;
+
+use crate::clocks::has_passed;
+use crate::delivery::remember_until;
+use crate::mesh::Mesh;
+use crate::read::Read;
+use crate::ready::Event;
+use crate::records::{ContactRequest, RequestSource};
+use crate::step::Step;
+use crate::verdict::Verdict;
+use crate::write::Write;
+
+/// Who brought an envelope.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Bringer {
+    /// The peer of a link.
+    Peer { identity: IdentityKey, address: IpAddr },
+    /// A relay, from its queue.
+    Relay(RelayKey),
+}
+
+impl Mesh {
+    /// Takes in what somebody wrote who is no accepted contact: a contact request
+    /// or nothing.
+    pub(super) fn take_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        bringer: Bringer,
+        envelope: &Envelope,
+        opened: &OpenedMessage,
+    ) -> Result<Verdict, R::Error> {
+        let sender = opened.sender();
+        // req: REQ-09
+        if self.people.is_blocked(&sender) {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
+        // req: REQ-10
+        if envelope.header().mailbox != self.keyring.intro_mailbox.public() {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
+        let Body::ContactRequest { card, text } = opened.body() else {
+            // req: REQ-11
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        };
+        let source = match bringer {
+            Bringer::Peer { identity, address } => {
+                // req: REQ-12
+                if identity != sender {
+                    return Ok(Verdict::refused(RefusalReason::NotForMe));
+                }
+                RequestSource::Address(address.to_canonical())
+            }
+            Bringer::Relay(relay) => RequestSource::Relay(relay),
+        };
+        let card = Card::parse(card).ok().filter(|card| card.identity() == sender);
+        // req: REQ-13
+        let Some(card) = card.filter(|card| card.contact().is_some()) else {
+            return Ok(Verdict::refused(RefusalReason::Malformed));
+        };
+        // A contact may have another identity, and is none who has to ask.
+        // req: REQ-40
+        self.follow(step, &card)?;
+        if self.people.is_accepted(&sender) {
+            return self.deliver_from(step, envelope, opened);
+        }
+        if self.people.is_blocked(&sender) {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
+        let message_id = opened.message_id();
+        let known = step.incoming(&message_id)?.is_some();
+        // req: REQ-14
+        if known || step.store.declined(&message_id)? {
+            return Ok(Verdict::DUPLICATE);
+        }
+        let before = self.people.request_of(&sender);
+        // req: REQ-15
+        if before.is_some_and(|before| opened.sent_at() <= before.sent_at) {
+            return Ok(Verdict::DUPLICATE);
+        }
+        let lately = before.is_some_and(|before| {
+            !has_passed(before.received_at, REQUEST_AGAIN_AFTER, step.now.wall)
+        });
+        // Each leaves an id that is remembered for two weeks.
+        // req: REQ-32
+        if lately {
+            let seconds = u32::try_from(REQUEST_AGAIN_AFTER.as_secs()).unwrap_or(u32::MAX);
+            return Ok(Verdict::refused_for(RefusalReason::Quota, seconds));
+        }
+        let from_there = self.people.requests().filter(|request| request.source == source).count();
+        let full = self.people.requests().len() >= REQUESTS_MAX || from_there >= source.limit();
+        // req: REQ-16, REQ-17, REQ-18
+        if full && before.is_none() {
+            return Ok(Verdict::refused_for(RefusalReason::Quota, REQUEST_RETRY_AFTER_S));
+        }
+        let request = ContactRequest {
+            identity: sender,
+            name: card.called().to_owned(),
+            card: card.as_bytes().to_vec(),
+            text: text.clone(),
+            message_id,
+            signed_hash: opened.signed_hash(),
+            sent_at: opened.sent_at(),
+            received_at: step.now.wall,
+            // A newer one must not free a place of the source of the first.
+            source: before.map_or(source, |before| before.source),
+        };
+        step.write(Write::PutRequest(Box::new(request.clone())));
+        let until = remember_until(envelope.header().expires_at, step.now.wall);
+        // Nobody is told to forget it before the user has decided.
+        let envelope_id = envelope.id();
+        step.write(Write::Seen { envelope_id, until, purge_key: None });
+        step.ready.events.push(Event::ContactRequest(Box::new(request.clone())));
+        // Who does not take their receipts has no more made.
+        let receipts = step.store.pending_for(&sender, None, REQUEST_RECEIPTS_MAX)?.len();
+        // req: REQ-19
+        if self.config.request_receipts && receipts < REQUEST_RECEIPTS_MAX {
+            let kind = ReceiptKind::Delivered;
+            let signed_hash = opened.signed_hash();
+            self.confirm_request(step, &card, ReceiptEntry { message_id, signed_hash, kind });
+        }
+        self.people.put_request(request);
+        Ok(Verdict::STORED)
+    }
+}

@@ -1,0 +1,46 @@
+//! What those who are linked have shown of themselves.
+
+use tortalk_keys::card::Card;
+use tortalk_model::{IdentityKey, StoreId};
+
+use super::{Link, Links};
+use crate::clocks::PeerClock;
+use crate::input::LinkId;
+
+impl Links {
+    /// The links with somebody on which something may still be said.
+    pub(crate) fn with(&self, identity: &IdentityKey) -> Vec<LinkId> {
+        self.all_with(identity).filter(|link| !link.is_closing()).map(|link| link.id).collect()
+    }
+
+    pub(crate) fn contact_card_shown_by(&self, identity: &IdentityKey) -> Option<Card> {
+        self.cards_shown_by(identity).find(|card| card.contact().is_some()).cloned()
+    }
+
+    // req: GSP-50
+    pub(crate) fn intro_card_shown_by(&self, identity: &IdentityKey) -> Option<Card> {
+        self.cards_shown_by(identity).find(|card| card.contact().is_none()).cloned()
+    }
+
+    pub(crate) fn name_shown_by(&self, identity: &IdentityKey) -> Option<&str> {
+        self.cards_shown_by(identity).next().map(Card::called)
+    }
+
+    pub(crate) fn store_shown_by(&self, identity: &IdentityKey) -> Option<StoreId> {
+        self.all_with(identity).find_map(|link| link.store_id)
+    }
+
+    /// Of several links the one that has said it last.
+    pub(crate) fn clock_shown_by(&self, identity: &IdentityKey) -> Option<PeerClock> {
+        self.all_with(identity).filter_map(|link| link.clock).max_by_key(|clock| clock.at)
+    }
+
+    fn cards_shown_by(&self, identity: &IdentityKey) -> impl Iterator<Item = &Card> {
+        self.all_with(identity).filter_map(|link| link.card.as_ref())
+    }
+
+    fn all_with(&self, identity: &IdentityKey) -> impl Iterator<Item = &Link> {
+        let identity = *identity;
+        self.values().filter(move |link| link.peer.identity == identity)
+    }
+}

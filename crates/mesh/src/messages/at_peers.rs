@@ -1,0 +1,183 @@
+//! What peers answer about envelopes that were handed to them, and what follows for a message.
+
+use core::time::Duration;
+use std::collections::BTreeSet;
+
+use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_wire::{Ack, AckResult, RefusalReason};
+
+use crate::clocks::offset_ms;
+use crate::delivery::{Cause, DeliveryState};
+use crate::input::LinkId;
+use crate::links::handover::{Handing, Unacked};
+use crate::mesh::Mesh;
+use crate::read::Read;
+use crate::ready::Event;
+use crate::step::Step;
+use crate::write::{Evidence, Purpose, Write};
+
+/// A refusal without a hint, or with one beyond reason, waits this long.
+const RETRY_AFTER_S: u32 = 60;
+const RETRY_AFTER_S_MAX: u32 = 24 * 3600;
+
+impl Mesh {
+    /// Hands over from the store what links have room for; answers pulls.
+    pub(crate) fn hand_over_backlogs<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        let ids = self.links.ids();
+        let mut unproved = BTreeSet::new();
+        for id in ids {
+            unproved.extend(self.hand_over_backlog(step, id)?);
+        }
+        // Once each, though several links of one person may have found it.
+        for envelope_id in unproved {
+            let Some(held) = step.envelope(&envelope_id)? else { continue };
+            match held.purpose {
+                Purpose::Message(message_id) => {
+                    self.consider_one(step, &message_id, Cause::Unproved)?;
+                }
+                // A receipt is never sealed again (DLV-14).
+                Purpose::Receipt if self.is_outdated(step.now, &held) => {
+                    self.drop_envelope(step, envelope_id);
+                }
+                Purpose::Receipt | Purpose::Carried => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// A peer says what became of an envelope.
+    pub(crate) fn acked<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+        ack: &Ack,
+    ) -> Result<(), R::Error> {
+        let Some(link) = self.links.get_mut(&id) else { return Ok(()) };
+        let peer = link.peer.identity;
+        // req: GSP-15
+        let Some(unacked) = link.answered(&ack.id, step.now.mono) else { return Ok(()) };
+        if let Handing::Spread { .. } = unacked.handing {
+            let acknowledged = !matches!(ack.result, AckResult::Refused(_));
+            self.carrying.spread_answered(ack.id, acknowledged.then_some(id));
+        }
+        self.carrying.serve_stalled(id);
+        match (ack.result, unacked.handing) {
+            (AckResult::Stored | AckResult::Duplicate, _) => self.handed(step, peer, ack, unacked),
+            (AckResult::Refused(reason), Handing::Direct) => {
+                self.refused(step, id, ack, unacked.purpose, reason)
+            }
+            (AckResult::Refused(reason), Handing::Spread { .. }) => {
+                self.spread_refused(step, id, ack, unacked.purpose, reason)
+            }
+        }
+    }
+
+    fn handed<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        peer: IdentityKey,
+        ack: &Ack,
+        unacked: Unacked,
+    ) -> Result<(), R::Error> {
+        let envelope_id = ack.id;
+        step.write(Write::HandedOver { peer, envelope_id });
+        if let (Handing::Spread { ttl }, AckResult::Stored) = (unacked.handing, ack.result)
+            && let Some(held) = step.envelope(&envelope_id)?
+            && held.ttl > ttl
+        {
+            // req: CAR-05
+            step.write(Write::SetTtl { envelope_id, ttl });
+        }
+        let message_id = match (unacked.purpose, unacked.handing) {
+            (Purpose::Message(message_id), _) => message_id,
+            // Nobody else needs it any more.
+            (Purpose::Receipt, Handing::Direct) => return self.purge_own(step, envelope_id),
+            (Purpose::Receipt | Purpose::Carried, _) => return Ok(()),
+        };
+        if unacked.handing == Handing::Direct {
+            self.links.direct_first_for(envelope_id, step.now.mono);
+        }
+        let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
+        if DeliveryState::of(&message).is_final() {
+            return Ok(());
+        }
+        self.messages.try_after_ack(step, &message);
+        let first = !message.evidence.iter().any(
+            |evidence| matches!(evidence, Evidence::Handed { peer: other, .. } if *other == peer),
+        );
+        if first {
+            let evidence = Evidence::Handed { peer, at: step.now.wall };
+            step.add_evidence(&mut message, evidence);
+        }
+        Ok(())
+    }
+
+    fn refused<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+        ack: &Ack,
+        purpose: Purpose,
+        reason: RefusalReason,
+    ) -> Result<(), R::Error> {
+        let Some(link) = self.links.get_mut(&id) else { return Ok(()) };
+        if matches!(reason, RefusalReason::Busy | RefusalReason::Quota) {
+            link.retry_at = Some(retry_at(step.now.mono, ack));
+            link.backlog = true;
+            return Ok(());
+        }
+        // It goes out again with the next link, the next proof of a mailbox, the
+        // next card or the next timed try.
+        link.aside.insert(ack.id);
+        match (reason, purpose) {
+            (RefusalReason::UnknownKey, Purpose::Message(message_id)) => {
+                self.consider_one(step, &message_id, Cause::Refused)?;
+            }
+            // A receipt is never sealed again (DLV-14).
+            (RefusalReason::UnknownKey | RefusalReason::Malformed, Purpose::Receipt) => {
+                self.drop_envelope(step, ack.id);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Somebody does not carry an envelope. Whatever they say about its contents
+    /// counts for nothing: they cannot know.
+    fn spread_refused<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+        ack: &Ack,
+        purpose: Purpose,
+        reason: RefusalReason,
+    ) -> Result<(), R::Error> {
+        let Some(contact) = self.links.get(&id).map(|link| link.peer.identity) else {
+            return Ok(());
+        };
+        match (reason, purpose) {
+            (RefusalReason::Busy | RefusalReason::Quota, _) => {
+                self.carrying.spread_later(id, ack.id, retry_at(step.now.mono, ack));
+            }
+            (RefusalReason::Expired, Purpose::Message(message_id)) => {
+                let offset_ms = offset_ms(ack.now, step.now.wall);
+                step.ready.events.push(Event::ClockDiffers { contact, offset_ms });
+                self.seal_for_clock(step, &message_id, &ack.id, ack.now)?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+/// When a refusal's hint says to come again.
+fn retry_at(now: MonoMillis, ack: &Ack) -> MonoMillis {
+    let seconds = match ack.retry_after_s {
+        0 => RETRY_AFTER_S,
+        hint => hint.min(RETRY_AFTER_S_MAX),
+    };
+    now + Duration::from_secs(u64::from(seconds))
+}

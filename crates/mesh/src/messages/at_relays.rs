@@ -1,0 +1,81 @@
+//! What follows for a message from what a relay answers about its envelope.
+
+use tortalk_keys::Signature;
+use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
+use tortalk_seal::SignedMessage;
+
+use crate::delivery::{DeliveryState, is_acknowledged};
+use crate::mesh::Mesh;
+use crate::read::Read;
+use crate::records::StorageProof;
+use crate::relay::StorageReceipt;
+use crate::relays::{Left, Refusal};
+use crate::step::Step;
+use crate::write::{Evidence, HeldEnvelope, Purpose};
+
+impl Mesh {
+    /// A storage receipt came.
+    pub(crate) fn stored_at_relay<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        word: &StorageReceipt,
+    ) -> Result<(), R::Error> {
+        for (message_id, envelope_id) in self.relays.take_storage_receipt(step, relay, word) {
+            let Some(mut message) = step.outgoing(&message_id)? else { continue };
+            let known = message.evidence.iter().any(|evidence| evidence.is_at_relay(&relay));
+            if DeliveryState::of(&message).is_final() || known {
+                continue;
+            }
+            if !is_acknowledged(&message) {
+                self.messages.try_after_ack(step, &message);
+            }
+            // req: DLV-15, DLV-16
+            let evidence = Evidence::AtRelay {
+                relay,
+                at: step.now.wall,
+                store_until: word.store_until,
+                proof: StorageProof { envelope_id, receipt: word.clone() }.to_bytes().into(),
+            };
+            step.add_evidence(&mut message, evidence);
+        }
+        Ok(())
+    }
+
+    /// A relay did not take an envelope.
+    pub(crate) fn refused_by_relay<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        id: EnvelopeId,
+        refusal: Refusal,
+    ) -> Result<(), R::Error> {
+        if let Some(left) = self.relays.take_refusal(step, relay, id, refusal) {
+            let sealed = self.seal_by_clock_of(step, &left, refusal.now)?;
+            self.relays.leave_resealed(step, relay, left, sealed);
+        }
+        Ok(())
+    }
+
+    /// Seals a message for one relay, with an expiry in that relay's clock. The
+    /// envelope that is held stays as it is: what a relay says of the time changes
+    /// nothing but what is left there.
+    // req: RLC-17
+    fn seal_by_clock_of<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        left: &Left,
+        relay_now: UnixMillis,
+    ) -> Result<Option<HeldEnvelope>, R::Error> {
+        let Purpose::Message(message_id) = left.purpose else { return Ok(None) };
+        let message = step.outgoing(&message_id)?;
+        let open = message.filter(|message| !DeliveryState::of(message).is_final());
+        let (Some(message), false) = (open, left.resealed) else { return Ok(None) };
+        let signature = Signature::from_bytes(message.signature);
+        let Ok(signed) = SignedMessage::from_stored(message.signed, signature) else {
+            return Ok(None);
+        };
+        let clock = Some(relay_now);
+        Ok(self.seal_by(step, &left.contact, &signed, left.purpose, clock))
+    }
+}

@@ -1,0 +1,332 @@
+//! Adding somebody, their cards, and what the user says of them.
+
+use tortalk_keys::card::Card;
+use tortalk_keys::name;
+use tortalk_model::entropy;
+use tortalk_model::{ChainId, IdentityKey};
+use tortalk_wire::ByeReason;
+
+use crate::delivery::Cause;
+use crate::mesh::{CommandResult, Mesh};
+use crate::people::names::{FreeName, is_empty, short};
+use crate::people::{CardSource, Known};
+use crate::read::Read;
+use crate::ready::{CommandError, Event, Outcome};
+use crate::records::Recovery;
+use crate::step::Step;
+use crate::write::{Contact, Standing, Write};
+
+impl Mesh {
+    pub(super) fn add_contact<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+        invite: Option<Vec<u8>>,
+        card: Option<Card>,
+    ) -> Result<CommandResult, R::Error> {
+        if identity == self.me() {
+            return Ok(Err(CommandError::Yourself));
+        }
+        if self.people.ended(&identity).is_some() {
+            return Ok(Err(CommandError::GivenUp));
+        }
+        if let Err(error) = name::check(&name) {
+            return Ok(Err(error.into()));
+        }
+        let (card, source) = match card {
+            Some(card) => (Some(card), CardSource::Passed),
+            None => (self.links.contact_card_shown_by(&identity), CardSource::Owner),
+        };
+        if self.people.get(&identity).is_some() {
+            let card = card.map(|card| (card, source));
+            return self.accept_again(step, identity, name, invite, card);
+        }
+        let free = self.name_for(&identity, &name, card.as_ref());
+        let contact = Contact {
+            card: card.map(|card| card.as_bytes().to_vec()),
+            invite,
+            ..self.new_contact(step, identity, free.name.clone(), Standing::Accepted)
+        };
+        let intro_card = self.links.intro_card_shown_by(&identity);
+        let mut known = Known::new(contact);
+        known.intro_card = intro_card;
+        self.people.insert(identity, known);
+        self.note_peer_clock(&identity, step.now);
+        self.contact_changed(step, &identity);
+        self.introduce_ourselves(step, &identity);
+        Ok(Ok(free.outcome(step, identity)))
+    }
+
+    pub(super) fn new_contact<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+        standing: Standing,
+    ) -> Contact {
+        Contact {
+            identity,
+            name,
+            standing,
+            verified: false,
+            card: None,
+            invite: None,
+            store_id: self.links.store_shown_by(&identity),
+            // req: SEA-52
+            chain_id: ChainId::from_bytes(entropy::array(&mut *self.entropy)),
+            next_counter: 1,
+            requested: None,
+            their_chain: None,
+            asking: None,
+            recovery: Recovery::default(),
+            added_at: step.now.wall,
+        }
+    }
+
+    /// Adding somebody who is there already: unblocks, renames, takes the card.
+    fn accept_again<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+        invite: Option<Vec<u8>>,
+        card: Option<(Card, CardSource)>,
+    ) -> Result<CommandResult, R::Error> {
+        let was = self.people.standing(&identity);
+        let free = match was {
+            // Until now they were called by their digits.
+            Some(Standing::Unwanted) => {
+                Some(self.name_for(&identity, &name, card.as_ref().map(|(card, _)| card)))
+            }
+            _ if is_empty(&name) => None,
+            _ => Some(self.people.free_name(&identity, &name)),
+        };
+        let intro_card = self.links.intro_card_shown_by(&identity);
+        let Some(known) = self.people.get_mut(&identity) else {
+            return Ok(Err(CommandError::NotAContact));
+        };
+        known.contact.standing = Standing::Accepted;
+        if known.intro_card.is_none() {
+            known.intro_card = intro_card;
+        }
+        if invite.is_some() {
+            known.contact.invite = invite;
+        }
+        if let Some(free) = &free {
+            self.people.call(&identity, &free.name);
+        }
+        self.people.learn_name(step, &identity);
+        self.contact_changed(step, &identity);
+        if was != Some(Standing::Accepted) {
+            self.introduce_ourselves(step, &identity);
+        }
+        if let Some((card, source)) = card {
+            self.take_contact_card(step, &identity, card, source);
+        }
+        Ok(Ok(match free {
+            Some(free) => free.outcome(step, identity),
+            None => Outcome::Contact(identity),
+        }))
+    }
+
+    /// Shows a new contact who is linked what only contacts are shown.
+    pub(super) fn introduce_ourselves<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
+        for id in self.links.with(identity) {
+            self.prove_mailboxes(step, id);
+            self.send_own_card(step, id, 0);
+        }
+        // They may carry for others, and others for them.
+        self.carrying.look_for_offers_again();
+    }
+
+    pub(crate) fn import_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        bytes: &[u8],
+        name: String,
+    ) -> Result<CommandResult, R::Error> {
+        let card = match Card::parse(bytes) {
+            Ok(card) => card,
+            Err(error) => return Ok(Err(CommandError::Card(error.to_string()))),
+        };
+        if card.contact().is_none() {
+            let reason = "it is a card for strangers".to_owned();
+            return Ok(Err(CommandError::Card(reason)));
+        }
+        let known = self.people.get(&card.identity());
+        let held = known.and_then(|known| known.card.as_ref());
+        if held.is_some_and(|held| held.supersedes(&card)) {
+            return Ok(Err(CommandError::CardOutdated));
+        }
+        let theirs = self.their_now(&card.identity(), step.now);
+        let stands = |held: &Card| held.newest_sealing_key(theirs).is_some();
+        if held.is_some_and(stands) && card.is_ahead_of(step.now.wall) {
+            return Ok(Err(CommandError::CardAhead));
+        }
+        self.follow(step, &card)?;
+        let identity = card.identity();
+        let added = self.add_contact(step, identity, name, None, Some(card))?;
+        if added.is_ok() {
+            self.answer_request(step, &identity);
+        }
+        Ok(added)
+    }
+
+    /// Keeps a contact's card when it is the newest, and seals what waited for it.
+    pub(crate) fn take_contact_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+        card: Card,
+        source: CardSource,
+    ) {
+        let theirs = self.their_now(identity, step.now);
+        let Some(known) = self.people.get_mut(identity) else { return };
+        let has_learned = known.learn_recovery(&card);
+        if !known.takes_card(&card, source, step.now, theirs) {
+            if has_learned {
+                self.contact_changed(step, identity);
+            }
+            return;
+        }
+        known.contact.card = Some(card.as_bytes().to_vec());
+        known.contact.recovery.ask_by = None;
+        let first = known.card.replace(card).is_none();
+        let anew = core::mem::take(&mut known.store_is_new);
+        self.people.learn_name(step, identity);
+        self.contact_changed(step, identity);
+        if first {
+            self.links.let_links_take_again(identity);
+        }
+        // What was refused for its key may be taken now, or is sealed again.
+        self.links.look_again_for(identity);
+        self.messages.consider(identity, if anew { Cause::NewStore } else { Cause::Change });
+        self.say_what_waited(step, identity);
+    }
+
+    pub(super) fn contact_changed<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
+        if let Some(known) = self.people.get(identity) {
+            step.write(Write::PutContact(Box::new(known.contact.clone())));
+            step.ready.events.push(Event::ContactChanged(Box::new(known.contact.clone())));
+            self.relays.note_other(*identity);
+        }
+    }
+
+    pub(crate) fn rename<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+    ) -> CommandResult {
+        name::check(&name)?;
+        if is_empty(&name) {
+            return Err(CommandError::NameEmpty);
+        }
+        let free = self.people.free_name(&identity, &name);
+        if self.people.get(&identity).is_none() {
+            return Err(CommandError::NotAContact);
+        }
+        self.people.call(&identity, &free.name);
+        self.contact_changed(step, &identity);
+        Ok(free.outcome(step, identity))
+    }
+
+    pub(crate) fn set_blocked<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        blocked: bool,
+    ) -> Result<CommandResult, R::Error> {
+        if !blocked && self.people.ended(&identity).is_some() {
+            return Ok(Err(CommandError::GivenUp));
+        }
+        let standing = match (self.people.standing(&identity), blocked) {
+            (None | Some(Standing::Unwanted), false) => return Ok(self.let_ask(step, &identity)),
+            (None | Some(Standing::Unwanted), true) => Standing::Unwanted,
+            (Some(_), true) => Standing::Blocked,
+            (Some(_), false) => Standing::Accepted,
+        };
+        if identity == self.me() {
+            return Ok(Err(CommandError::Yourself));
+        }
+        if standing == Standing::Unwanted && self.people.get(&identity).is_none() {
+            // By a name of theirs they could pass for a contact.
+            let contact = self.new_contact(step, identity, short(&identity), standing);
+            self.people.insert(identity, Known::new(contact));
+        }
+        let Some(known) = self.people.get_mut(&identity) else {
+            return Ok(Err(CommandError::NotAContact));
+        };
+        known.contact.standing = standing;
+        self.people.learn_name(step, &identity);
+        self.contact_changed(step, &identity);
+        if blocked {
+            self.messages.forget_receipts(&identity);
+            self.forget_request(step, &identity);
+            for id in self.links.with(&identity) {
+                self.links.close(step, id, ByeReason::Policy);
+            }
+        } else {
+            self.messages.consider(&identity, Cause::Change);
+            self.introduce_ourselves(step, &identity);
+            // The card that they know went out of use when they were blocked.
+            // req: REQ-35
+            self.send_card_to(step, &identity)?;
+        }
+        Ok(Ok(Outcome::Contact(identity)))
+    }
+
+    /// Somebody who was never a contact may ask again.
+    fn let_ask<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) -> CommandResult {
+        self.people.remove(identity).ok_or(CommandError::NotAContact)?;
+        step.write(Write::DropContact(*identity));
+        step.ready.events.push(Event::ContactRemoved { identity: *identity });
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn set_verified<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        verified: bool,
+    ) -> CommandResult {
+        let known = self.people.get_mut(&identity).ok_or(CommandError::NotAContact)?;
+        known.contact.verified = verified;
+        self.contact_changed(step, &identity);
+        Ok(Outcome::Contact(identity))
+    }
+
+    /// The user's name for somebody, or their own, or the start of their key.
+    fn name_for(&self, identity: &IdentityKey, wanted: &str, card: Option<&Card>) -> FreeName {
+        let known = Some(wanted).filter(|name| !is_empty(name));
+        let known = known.or_else(|| card.map(Card::called).filter(|name| !is_empty(name)));
+        let known =
+            known.or_else(|| self.links.name_shown_by(identity).filter(|name| !is_empty(name)));
+        match known {
+            Some(name) => self.people.free_name(identity, name),
+            None => FreeName { name: short(identity), wanted: None },
+        }
+    }
+
+    /// The same for everybody whose card was here before names were learnt from cards.
+    pub(crate) fn learn_names<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        for identity in self.people.ids().collect::<Vec<_>>() {
+            if self.people.learn_name(step, &identity) {
+                self.contact_changed(step, &identity);
+            }
+        }
+    }
+}

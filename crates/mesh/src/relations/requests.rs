@@ -1,0 +1,151 @@
+//! What the user decides about people who ask to be a contact (spec/contacts.md).
+
+use tortalk_keys::card::Card;
+use tortalk_keys::name;
+use tortalk_model::limits::REQUEST_KEPT;
+use tortalk_model::{ChainId, IdentityKey};
+use tortalk_seal::Body;
+
+use crate::mesh::{CommandResult, Mesh};
+use crate::read::Read;
+use crate::ready::{CommandError, Outcome};
+use crate::records::ContactRequest;
+use crate::step::Step;
+use crate::write::{IncomingMessage, Write};
+
+impl Mesh {
+    /// Adds somebody: who asks is accepted, who does not is asked.
+    pub(crate) fn add_or_accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+        invite: Option<Vec<u8>>,
+        text: String,
+    ) -> Result<CommandResult, R::Error> {
+        if let Err(error) = Self::check_request_text(&text) {
+            return Ok(Err(error));
+        }
+        let added = match self.people.request_of(&identity).cloned() {
+            Some(request) => self.accept(step, request, name, invite)?,
+            None => self.add_contact(step, identity, name, invite, None)?,
+        };
+        if added.is_ok() {
+            self.ask(step, &identity, text)?;
+        }
+        Ok(added)
+    }
+
+    pub(crate) fn accept_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+        name: String,
+    ) -> Result<CommandResult, R::Error> {
+        match self.people.request_of(&identity).cloned() {
+            Some(request) => self.accept(step, request, name, None),
+            None => Ok(Err(CommandError::NoSuchRequest)),
+        }
+    }
+
+    /// Makes somebody who asks a contact, and tells them.
+    fn accept<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        request: ContactRequest,
+        name: String,
+        invite: Option<Vec<u8>>,
+    ) -> Result<CommandResult, R::Error> {
+        let identity = request.identity;
+        if let Err(error) = name::check(&name) {
+            return Ok(Err(error.into()));
+        }
+        // On a link they may have shown a newer one since.
+        let shown = self.links.contact_card_shown_by(&identity);
+        let asked = Card::parse(&request.card).ok();
+        let card = match (shown, asked) {
+            (Some(shown), Some(asked)) if asked.supersedes(&shown) => Some(asked),
+            (shown, asked) => shown.or(asked),
+        };
+        let added = self.add_contact(step, identity, name, invite, card)?;
+        if added.is_err() {
+            return Ok(added);
+        }
+        self.answer_request(step, &identity);
+        Ok(added)
+    }
+
+    /// Tells somebody who is a contact now that what they asked for, if they did, is
+    /// granted.
+    pub(super) fn answer_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
+        let Some(request) = self.people.remove_request(identity) else { return };
+        self.relays.place_was_freed();
+        step.write(Write::DropRequest(*identity));
+        let message_id = request.message_id;
+        step.write(Write::PutIncoming(Box::new(as_message(request))));
+        // req: REQ-20
+        self.send_accept(step, identity, message_id);
+    }
+
+    pub(crate) fn decline_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: IdentityKey,
+    ) -> CommandResult {
+        if self.forget_request(step, &identity) {
+            Ok(Outcome::Done)
+        } else {
+            Err(CommandError::NoSuchRequest)
+        }
+    }
+
+    /// Nothing is kept of a request but that it was here. Whether there was one.
+    pub(super) fn forget_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) -> bool {
+        let Some(request) = self.people.remove_request(identity) else { return false };
+        self.relays.place_was_freed();
+        let until = step.now.wall.saturating_add(REQUEST_KEPT);
+        // req: REQ-22
+        step.write(Write::Declined { message_id: request.message_id, until });
+        step.write(Write::DropRequest(*identity));
+        true
+    }
+
+    /// Forgets requests that nobody has decided on for as long as their senders
+    /// would have gone on asking.
+    pub(crate) fn drop_old_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let now = step.now.wall;
+        if !self.clock.is_steady(step.now) {
+            return;
+        }
+        let open = self.people.requests();
+        let old = open.filter(|request| request.received_at.saturating_add(REQUEST_KEPT) < now);
+        // req: REQ-23
+        for identity in old.map(|request| request.identity).collect::<Vec<_>>() {
+            self.forget_request(step, &identity);
+        }
+    }
+}
+
+/// A request becomes the first message of the conversation.
+fn as_message(request: ContactRequest) -> IncomingMessage {
+    IncomingMessage {
+        message_id: request.message_id,
+        contact: request.identity,
+        signed_hash: request.signed_hash,
+        sent_at: request.sent_at,
+        received_at: request.received_at,
+        chain_id: ChainId::from_bytes([0; 8]),
+        counter: 0,
+        body: Body::ContactRequest { card: request.card, text: request.text },
+        receipt_at: None,
+        read: true,
+    }
+}
