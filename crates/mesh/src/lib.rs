@@ -27,7 +27,7 @@
 //! | `relays` | what lies and waits there | leaves, fetches, and reads cards |
 //! | `carrying` | what is held for others | passes it on, and copies of ours |
 //! | `messages` | what waits for its time or a receipt | a message's life |
-//! | `relations` | who is owed our card, other copies of us | asks, accepts, blocks, signs our cards |
+//! | `relations` | who is owed our card, copies of us | asks, accepts, blocks, signs our cards |
 //! | `incoming` | none | takes in what links and relays bring |
 //!
 //! Below them stand the four sides of the machine ([`input`], [`ready`], [`mod@write`], [`read`],

@@ -82,9 +82,7 @@ impl Mesh {
     ) -> Result<Self, R::Error> {
         let mut people = People::load(store)?;
         let relations = Relations::load(store, &mut people, keyring.identity.public())?;
-        let adopted = store.adopted_relays()?;
-        let relays =
-            Relays::load(&config.relays, adopted, store.own_relays()?, store.relay_lives()?);
+        let relays = Relays::load(&config.relays, store)?;
         let onions = Onions::load(people.own_card(CardKind::Contact));
         let links = Links::begin(config.instance_id, onions);
         let messages = Messages::begin(people.ids(), store.next_due()?);

@@ -23,7 +23,6 @@ use crate::clocks::PeerClock;
 use crate::mesh::Mesh;
 use crate::read::Read;
 use crate::ready::Event;
-use crate::records::RelayLife;
 use crate::relay::RelayDown;
 use crate::step::Step;
 use crate::write::{Purpose, RegisteredMailbox};
@@ -53,6 +52,8 @@ use unopened::Unopened;
 pub(crate) struct Relays {
     /// The user's own, in the order of the settings, then those that are adopted.
     own: Vec<RelayKey>,
+    /// How many of them are of the settings.
+    set: usize,
     /// Of an invite, from a time when the user had set none.
     adopted: Vec<RelayAddress>,
     /// Where our mailboxes are registered, as in the store.
@@ -182,12 +183,8 @@ impl Relays {
         self.others.insert(contact);
     }
 
-    pub(crate) fn load(
-        configured: &[RelayAddress],
-        adopted: Vec<RelayAddress>,
-        registered: Vec<RegisteredMailbox>,
-        lives: Vec<RelayLife>,
-    ) -> Self {
+    pub(crate) fn load<R: Read>(configured: &[RelayAddress], store: &R) -> Result<Self, R::Error> {
+        let adopted = store.adopted_relays()?;
         let mut own = Vec::new();
         let mut known = BTreeMap::new();
         // req: RLC-01
@@ -197,20 +194,22 @@ impl Relays {
                 known.insert(address.key(), Relay::new(address.clone(), true));
             }
         }
-        Self {
+        let is_set = |key: &&RelayKey| configured.iter().any(|address| address.key() == **key);
+        Ok(Self {
+            set: own.iter().filter(is_set).count(),
             own,
             adopted,
-            registered: registered.into_iter().collect(),
+            registered: store.own_relays()?.into_iter().collect(),
             known,
             leaving: Leaving::default(),
             unread: Unread::default(),
             reading: Readings::default(),
             unopened: Unopened::default(),
-            lives: Lives::load(lives),
+            lives: Lives::load(store.relay_lives()?),
             others: BTreeSet::new(),
             changed: true,
             next: MonoMillis(u64::MAX),
-        }
+        })
     }
 
     /// When [`Mesh::serve_relays`] has something to do.

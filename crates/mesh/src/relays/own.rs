@@ -13,7 +13,7 @@ use tortalk_seal::card_drop;
 use super::Relays;
 use super::fetching::Stream;
 use super::reading::patience;
-use crate::mesh::Mesh;
+use crate::mesh::{Mesh, MeshConfig};
 use crate::read::Read;
 use crate::ready::Event;
 use crate::relay::{CardDrop, PullProof, RelayAction};
@@ -29,23 +29,39 @@ pub(crate) struct Registration {
     pub(crate) is_back: bool,
 }
 
+impl MeshConfig {
+    /// Our relays as an invite with this intro mailbox may name them: it is registered there. At
+    /// most two, the best first. It takes no machine, for there is none while the store fails.
+    ///
+    /// # Errors
+    /// When the store cannot be read.
+    // req: RLC-02
+    pub fn relays_for_invite<R: Read>(
+        &self,
+        intro_mailbox: MailboxKey,
+        store: &R,
+    ) -> Result<Vec<RelayAddress>, R::Error> {
+        let mut relays = Relays::load(&self.relays, store)?.own_relays_with(intro_mailbox);
+        relays.truncate(INVITE_RELAYS_MAX);
+        Ok(relays)
+    }
+}
+
 impl Relays {
+    /// Those of ours at which a mailbox is registered, the best first.
     fn own_relays_with(&self, mailbox: MailboxKey) -> Vec<RelayAddress> {
-        let own = self.own.iter();
-        let registered = own.filter(|relay| {
-            self.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
-        });
-        let named = |adopted: bool| {
-            let relays = registered.clone().filter(move |relay| {
-                self.adopted.iter().any(|other| other.key() == **relay) == adopted
+        let named = |relays: &[RelayKey]| {
+            let registered = relays.iter().filter(|relay| {
+                self.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
             });
-            let relays = relays.filter_map(|relay| self.known.get(relay));
+            let relays = registered.filter_map(|relay| self.known.get(relay));
             relays.map(|relay| relay.address.clone()).collect::<Vec<_>>()
         };
+        let (set, adopted) = self.own.split_at(self.set);
         // req: REQ-31
-        match named(false) {
+        match named(set) {
             set if !set.is_empty() => set,
-            _ => named(true),
+            _ => named(adopted),
         }
     }
 
@@ -77,15 +93,6 @@ impl Mesh {
     // req: RLC-02, RLC-03
     pub(crate) fn relays_for_card(&self) -> Vec<RelayAddress> {
         self.relays.own_relays_with(self.keyring.contact_mailbox.public())
-    }
-
-    /// Our relays as an invite may name them: the intro mailbox is registered
-    /// there. At most two, the best first.
-    // req: RLC-02
-    pub fn relays_for_invite(&self) -> Vec<RelayAddress> {
-        let mut relays = self.relays.own_relays_with(self.keyring.intro_mailbox.public());
-        relays.truncate(INVITE_RELAYS_MAX);
-        relays
     }
 
     /// Relays that are ours because an invite named them and the user has set none.

@@ -18,7 +18,7 @@ fn add_bob(net: &mut Net, text: &str) {
         identity: bob.identity(),
         intro_mailbox: bob.keyring.intro_mailbox.public(),
         read_key: bob.keyring.intro_read_key,
-        relays: bob.mesh.relays_for_invite(),
+        relays: bob.relays_for_invite(),
     };
     let (identity, invite, text) = (bob.identity(), Some(invite.to_bytes()), text.to_owned());
     let add = Command::AddContact { identity, name: "Bob".into(), invite, text };
@@ -136,7 +136,21 @@ fn a_relay_of_the_settings_goes_before_one_that_was_taken() {
     net.connect_again();
     net.run();
     assert_eq!(named(&net, 0), std::slice::from_ref(&own));
-    assert_eq!(net.world.people[0].mesh.relays_for_invite(), [own]);
+    assert_eq!(net.world.people[0].relays_for_invite(), [own]);
     let mailbox = net.world.people[0].keyring.contact_mailbox.public();
     assert!(net.has_stream(0, 0, mailbox), "who has the old card is heard");
+}
+
+// req: REQ-31
+#[test]
+fn a_relay_that_was_taken_and_then_set_is_named_beside_the_others() {
+    let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 2);
+    add_bob(&mut net, "");
+    net.run();
+    let both = vec![net.relays[0].address.clone(), net.relays[1].address.clone()];
+    net.world.people[0].set_relays(both.clone());
+    net.restart(0);
+    net.run();
+    assert_eq!(named(&net, 0), both);
+    assert_eq!(net.world.people[0].relays_for_invite(), both);
 }

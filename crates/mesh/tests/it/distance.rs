@@ -124,7 +124,7 @@ impl Story {
         let mut text = String::new();
         self.online(0, BOB, |story| {
             let bob = &story.net.world.people[BOB];
-            let relays = bob.mesh.relays_for_invite();
+            let relays = bob.relays_for_invite();
             let invite = Invite::Full {
                 identity: bob.identity(),
                 intro_mailbox: bob.keyring.intro_mailbox.public(),

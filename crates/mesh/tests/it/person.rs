@@ -375,6 +375,11 @@ impl Person {
         });
         texts.collect()
     }
+
+    pub(crate) fn relays_for_invite(&self) -> Vec<RelayAddress> {
+        let mailbox = self.keyring.intro_mailbox.public();
+        self.config.relays_for_invite(mailbox, &self.store).expect("the store is read")
+    }
 }
 
 /// A sealing key for the next four weeks.

@@ -304,7 +304,7 @@ fn own_relays_stay_in_the_card_over_restarts_until_they_leave_the_settings() {
     let address = |net: &Net, n: usize| net.relays[n].address.clone();
     let first_four = [1, 0, 2, 3].map(|n| address(&net, n));
     assert_eq!(card(&net), first_four, "in the order of the settings, at most four");
-    assert_eq!(net.world.people[0].mesh.relays_for_invite(), first_four[..2]);
+    assert_eq!(net.world.people[0].relays_for_invite(), first_four[..2]);
     // None of them answers any more.
     for relay in &mut net.relays {
         relay.manners.unreachable = true;

@@ -16,7 +16,7 @@ fn invite_of(net: &Net, person: usize) -> Vec<u8> {
         identity: someone.identity(),
         intro_mailbox: someone.keyring.intro_mailbox.public(),
         read_key: someone.keyring.intro_read_key,
-        relays: someone.mesh.relays_for_invite(),
+        relays: someone.relays_for_invite(),
     };
     invite.to_bytes()
 }

@@ -182,7 +182,8 @@ impl Engine {
 
     fn address(&self) -> Result<Response, StoreError> {
         let identity = self.me();
-        let relays = self.invite_relays()?;
+        let relays =
+            self.config.relays_for_invite(self.keyring.intro_mailbox.public(), &self.store)?;
         let named = relays.iter().map(super::relays::where_is).collect();
         let lacks = self.relays_left_out(&relays);
         let invite = Invite::Full {

@@ -103,24 +103,6 @@ impl Engine {
         }
     }
 
-    /// Where an invite sends people: our relays at which our mailboxes are.
-    pub(super) fn invite_relays(&self) -> Result<Vec<RelayAddress>, StoreError> {
-        let registered = self.store.own_relays()?;
-        let intro = self.keyring.intro_mailbox.public();
-        let is_there = |relay: &&RelayAddress| {
-            registered.iter().any(|r| r.relay == relay.key() && r.mailbox == intro)
-        };
-        let set: Vec<_> = self.config.relays.iter().filter(is_there).cloned().collect();
-        // req: REQ-31
-        let named = if set.is_empty() {
-            let adopted = self.store.adopted_relays()?;
-            adopted.iter().filter(is_there).cloned().collect()
-        } else {
-            set
-        };
-        Ok(named.into_iter().take(INVITE_RELAYS_MAX).collect())
-    }
-
     /// The relays of the settings that an invite with these has room for and does not name.
     pub(super) fn relays_left_out(&self, named: &[RelayAddress]) -> Vec<String> {
         let is_named = |own: &&OwnRelay| named.iter().any(|relay| Some(relay.key()) == own.key);
