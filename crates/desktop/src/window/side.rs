@@ -43,6 +43,7 @@ pub struct Memory {
     /// The menu of a conversation, and where it was opened.
     menu: Option<menu::Menu>,
     safety: safety::Memory,
+    names: Names,
     /// Who was nearby in the last frame; nobody knows before the first one.
     near: Option<BTreeSet<PersonId>>,
     /// Who has come since then.
@@ -126,7 +127,9 @@ fn head(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
 
 /// Lays out only the rows that are seen: there may be thousands.
 fn list(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
-    let names = Names::of(scene.state);
+    // Rows read it while they change the rest.
+    let mut names = std::mem::take(&mut memory.names);
+    names.follow(scene.state);
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());
     memory.came = near.difference(&before).cloned().collect();
@@ -159,6 +162,7 @@ fn list(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
             }
         });
     });
+    memory.names = names;
     let below = near.map(|at| &all[at]).filter(|(top, _)| *top > seen_to - 24.0);
     if let Some((top, _)) = below
         && memory.typed.is_empty()

@@ -53,10 +53,15 @@ fn people_of_one_name_are_told_apart_by_digits_that_differ() {
     let people = vec![contact("abcd1111", "Bob"), contact("abcd2222", " BÖB")];
     put_contacts(&mut state, people);
     state.requests.clear();
-    let people = tortalk_desktop::window::side::Names::of(&state);
+    let mut people = tortalk_desktop::window::side::Names::default();
+    people.follow(&state);
     assert_eq!(people.digits("Bob", id("abcd1111").as_str()), Some("1111"));
     assert_eq!(people.digits("BÖB", id("abcd2222").as_str()), Some("2222"));
     assert_eq!(people.digits("Dana", id("40de1f6b").as_str()), None);
+
+    put_contacts(&mut state, vec![contact("abcd1111", "Bob"), contact("abcd2222", "Rob")]);
+    people.follow(&state);
+    assert_eq!(people.digits("Bob", id("abcd1111").as_str()), None, "the other was renamed");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use crate::look::icons::Icon;
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Anchor, Field, menu_row};
 use crate::state::{Action, Page};
+use crate::window::side::Names;
 use crate::window::{Scene, settings};
 
 /// What it remembers while it is open.
@@ -15,12 +16,14 @@ use crate::window::{Scene, settings};
 pub(super) struct Memory {
     typed: String,
     picked: usize,
+    names: Names,
     /// It was shown in the last frame.
     open: bool,
 }
 
 pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let fresh = !std::mem::replace(&mut memory.open, true);
+    memory.names.follow(scene.state);
     let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
     let step = isize::from(pressed(Key::ArrowDown)) - isize::from(pressed(Key::ArrowUp));
     let enter = pressed(Key::Enter);
@@ -38,7 +41,7 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut
             memory.picked = 0;
         }
         // After the field: a last letter and Enter may come in one frame.
-        let mut things = found(scene, &memory.typed);
+        let mut things = found(scene, &memory.names, &memory.typed);
         let count = things.len().max(1);
         let picked = memory.picked.min(count - 1) + count;
         memory.picked = picked.saturating_add_signed(step) % count;

@@ -41,9 +41,9 @@ pub(super) enum Does {
 }
 
 /// What fits what was typed, the best first; before that, what was used most.
-pub(super) fn found<'a>(scene: Scene<'a>, typed: &str) -> Vec<Thing<'a>> {
+pub(super) fn found<'a>(scene: Scene<'a>, names: &Names, typed: &str) -> Vec<Thing<'a>> {
     let typed = fold(typed);
-    let mut all = people(scene, typed.is_empty());
+    let mut all = people(scene, names, typed.is_empty());
     all.extend(actions(scene));
     if !typed.is_empty() {
         all.extend(Part::ALL.iter().map(|part| setting(scene, *part)));
@@ -65,24 +65,23 @@ pub(super) fn found<'a>(scene: Scene<'a>, typed: &str) -> Vec<Thing<'a>> {
     fitting.into_iter().map(|(_, thing)| thing).collect()
 }
 
-fn people(scene: Scene<'_>, few: bool) -> Vec<Thing<'_>> {
+fn people<'a>(scene: Scene<'a>, names: &Names, few: bool) -> Vec<Thing<'a>> {
     let state = scene.state;
-    let names = Names::of(state);
     let most = if few { PEOPLE } else { usize::MAX };
     let mut all: Vec<Thing<'_>> = Vec::new();
     for person in state.chats().into_iter().take(most) {
-        all.push(who(&names, &person.id, &person.name, Page::Chat(person.id.clone())));
+        all.push(who(names, &person.id, &person.name, Page::Chat(person.id.clone())));
     }
     if !few {
         let named = state.nearby.values().filter(|near| !near.name.is_empty());
         all.extend(
-            named.map(|near| who(&names, &near.id, &near.name, Page::Hello(near.id.clone()))),
+            named.map(|near| who(names, &near.id, &near.name, Page::Hello(near.id.clone()))),
         );
     }
     all
 }
 
-fn who<'a>(names: &Names<'_>, id: &'a PersonId, name: &'a str, page: Page) -> Thing<'a> {
+fn who<'a>(names: &Names, id: &'a PersonId, name: &'a str, page: Page) -> Thing<'a> {
     let digits = names.digits(name, id.as_str());
     Thing {
         lead: Lead::Face(Face { key: id.as_str().as_bytes(), name }),

@@ -13,13 +13,6 @@ const LEAD: usize = 24;
 /// nothing that cannot be seen.
 pub fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
-    fold_into(text, &mut folded);
-    folded
-}
-
-/// The same, in place of what stands in `folded`.
-pub(super) fn fold_into(text: &str, folded: &mut String) {
-    folded.clear();
     for word in text.split_whitespace() {
         let before = folded.len();
         if before > 0 {
@@ -36,6 +29,7 @@ pub(super) fn fold_into(text: &str, folded: &mut String) {
             folded.truncate(before);
         }
     }
+    folded
 }
 
 /// How well something fits what was typed; less is better.

@@ -25,7 +25,7 @@ pub(super) fn show(
     ui: &mut Ui,
     entry: &Entry<'_>,
     scene: Scene<'_>,
-    names: &Names<'_>,
+    names: &Names,
     memory: &mut Memory,
     out: &mut Vec<Action>,
 ) {
@@ -141,7 +141,7 @@ fn name(
     (WORDS + width + taken, cut)
 }
 
-fn chat(ui: &mut Ui, person: &Person, scene: Scene<'_>, names: &Names<'_>) -> Response {
+fn chat(ui: &mut Ui, person: &Person, scene: Scene<'_>, names: &Names) -> Response {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let muted = scene.state.notes.is_muted(&person.id);
@@ -268,7 +268,7 @@ fn one_line(text: &str) -> String {
     text.split_whitespace().take(40).collect::<Vec<_>>().join(" ").chars().take(200).collect()
 }
 
-fn asks(ui: &mut Ui, line: &RequestedLine, scene: Scene<'_>, names: &Names<'_>) -> Response {
+fn asks(ui: &mut Ui, line: &RequestedLine, scene: Scene<'_>, names: &Names) -> Response {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let id = PersonId::new(&line.identity);
@@ -306,7 +306,7 @@ fn more(ui: &mut Ui, count: usize, scene: Scene<'_>) -> Response {
     response
 }
 
-fn near(ui: &mut Ui, who: &Near, scene: Scene<'_>, names: &Names<'_>) -> Response {
+fn near(ui: &mut Ui, who: &Near, scene: Scene<'_>, names: &Names) -> Response {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let somebody = scene.words.say("side-somebody");
