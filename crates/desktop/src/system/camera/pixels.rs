@@ -50,12 +50,13 @@ fn yuyv(size: [usize; 2], bytes: &[u8]) -> Option<Picture> {
     let [width, height] = size;
     let dots = width.checked_mul(height)?;
     let bytes = bytes.get(..dots.checked_mul(2)?).filter(|_| width.is_multiple_of(2))?;
-    let mut rgba = Vec::with_capacity(dots * 4);
-    for pair in bytes.chunks_exact(4) {
-        for light in [pair[0], pair[2]] {
-            rgba.extend(colour(light, pair[1], pair[3]));
-        }
+    let mut rgba = vec![[0; 4]; dots];
+    for (two, &[first, blue, second, red]) in
+        rgba.as_chunks_mut().0.iter_mut().zip(bytes.as_chunks().0)
+    {
+        *two = [colour(first, blue, red), colour(second, blue, red)];
     }
+    let rgba = rgba.into_flattened();
     Some(Picture { size, rgba })
 }
 
@@ -76,6 +77,9 @@ fn colour(light: u8, blue: u8, red: u8) -> [u8; 4] {
 pub(super) fn preview(picture: &Picture) -> Picture {
     let [width, height] = picture.size;
     let step = width.div_ceil(PREVIEW_WIDTH_MAX).max(1);
+    if step == 1 {
+        return picture.clone();
+    }
     let size = [width / step, height / step];
     let mut rgba = Vec::with_capacity(size[0] * size[1] * 4);
     for line in picture.rgba.chunks_exact((width * 4).max(1)).step_by(step).take(size[1]) {
