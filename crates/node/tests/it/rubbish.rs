@@ -46,13 +46,23 @@ impl Stranger {
             if let Some(event) = self.link.next_event() {
                 return Some(event);
             }
-            let read = self.stream.read(&mut buffer).unwrap_or(0);
+            let read = self.read(&mut buffer).unwrap_or(0);
             if read == 0 {
                 return None;
             }
             let now = u64::try_from(self.start.elapsed().as_millis()).unwrap();
             self.link.receive(&buffer[..read], MonoMillis(now)).unwrap();
             self.send_output();
+        }
+    }
+
+    /// The end of another test's process can interrupt a read that has a timeout.
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        loop {
+            match self.stream.read(buffer) {
+                Err(error) if error.kind() == std::io::ErrorKind::Interrupted => {}
+                other => return other,
+            }
         }
     }
 
@@ -67,7 +77,7 @@ impl Stranger {
     fn is_closed_by_the_node(&mut self) -> bool {
         let mut buffer = [0; 4096];
         loop {
-            match self.stream.read(&mut buffer) {
+            match self.read(&mut buffer) {
                 Ok(0) => return true,
                 Ok(_) => {}
                 Err(error) => return error.kind() == std::io::ErrorKind::ConnectionReset,

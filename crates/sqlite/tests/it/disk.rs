@@ -55,6 +55,12 @@ fn fill(path: &Path) {
     }
 }
 
+/// Gives the room of a file back. Removing it would not at once: a program that another test is
+/// starting holds all open files of this process for a moment.
+fn free(path: &Path) {
+    std::fs::write(path, []).unwrap();
+}
+
 #[test]
 fn a_full_disk_is_reported_and_loses_nothing() {
     let Some(disk) = Mount::new("full disk", "size=1m") else { return };
@@ -74,7 +80,7 @@ fn a_full_disk_is_reported_and_loses_nothing() {
     assert!(stored > 0);
     assert_eq!(count(&connection), stored);
 
-    std::fs::remove_file(ballast).unwrap();
+    free(&ballast);
     insert(&connection, 1_000).unwrap();
     drop(connection);
     assert_eq!(count(&open(&path, &SCHEMA).unwrap()), stored + 1);
@@ -140,9 +146,11 @@ fn nothing_is_made_on_a_full_disk() {
 fn a_sound_profile_on_a_full_disk_says_full_and_stays() {
     let Some(disk) = Mount::new("full disk at opening", "size=1m") else { return };
     let path = disk.path().join("a.sqlite");
-    let connection = open(&path, &SCHEMA).unwrap();
-    insert(&connection, 10_000).unwrap();
-    drop(connection);
+    // Made elsewhere: the room of its log might come back after the disk was filled (see `free`).
+    let elsewhere = tempfile::tempdir().unwrap();
+    let made = elsewhere.path().join("a.sqlite");
+    insert(&open(&made, &SCHEMA).unwrap(), 10_000).unwrap();
+    std::fs::copy(made, &path).unwrap();
     let ballast = disk.path().join("ballast");
     fill(&ballast);
     let before = std::fs::read(&path).unwrap();
@@ -157,7 +165,7 @@ fn a_sound_profile_on_a_full_disk_says_full_and_stays() {
         }
     }
     assert!(before == std::fs::read(&path).unwrap());
-    std::fs::remove_file(ballast).unwrap();
+    free(&ballast);
     assert_eq!(count(&open(&path, &SCHEMA).unwrap()), 1);
 }
 

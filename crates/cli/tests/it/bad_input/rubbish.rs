@@ -93,11 +93,11 @@ fn who_says_nothing_is_sent_away() {
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, node.port)).unwrap();
     stream.set_read_timeout(Some(PATIENCE)).unwrap();
     let began = std::time::Instant::now();
-    let ended = stream.read(&mut [0; 16]);
-    assert!(
-        matches!(ended, Ok(0))
-            || ended.is_err_and(|e| e.kind() == std::io::ErrorKind::ConnectionReset)
-    );
+    // Not `read`, which the end of another test's process can interrupt.
+    let mut said = Vec::new();
+    let ended = stream.read_to_end(&mut said).map_err(|error| error.kind());
+    assert!(matches!(ended, Ok(_) | Err(std::io::ErrorKind::ConnectionReset)), "{ended:?}");
+    assert!(said.is_empty(), "{said:?}");
     assert!(began.elapsed() < Duration::from_secs(15));
     assert_eq!(node.stop(), Some(0));
 }
