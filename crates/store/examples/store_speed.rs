@@ -26,7 +26,7 @@ use tortalk_model::{
 use tortalk_sqlite::{Erasure, Migration, Schema};
 use tortalk_store::vault::ProfileKey;
 use tortalk_store::{Rows, Store};
-use tortalk_testkit::Seeded;
+use tortalk_testkit::{Seeded, resident_bytes};
 
 const COMMITS: u32 = 500;
 const MESSAGES: u32 = 100_000;
@@ -76,15 +76,21 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let mut store = open(&store_path)?;
     search(&store, "before they are read")?;
+    let memory = || resident_bytes(std::process::id());
+    let before = memory();
     let mut parts = Vec::new();
     while store.has_work() {
         parts.push(timed(|| Ok(store.work()?))?);
     }
+    let grown = memory().zip(before).map(|(now, before)| now.saturating_sub(before));
     let mut ours = vec![parts.iter().sum()];
     let mut theirs = vec![timed(|| read_plain(&plain))?];
     println!("reading them all for the search, and reading as many rows:");
     report(&mut ours, &mut theirs);
     println!("  at most {:.1} ms at a time", millis(parts.into_iter().max().unwrap_or_default()));
+    if let Some(grown) = grown {
+        println!("  {} bytes of memory for each", grown / u64::from(messages.max(1)));
+    }
     search(&store, "then")?;
 
     let middle = u64::from(messages / 2);

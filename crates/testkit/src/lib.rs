@@ -9,7 +9,7 @@
 //! - [`disk`]: a disk that is full or fails
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - [`folder_in_memory`]: files whose syncs cost nothing
-//! - [`started`]: programs that not every machine has
+//! - [`started`]: programs that not every machine has; [`resident_bytes`]: what one takes
 //! - [`holds`]: whether some bytes are anywhere in others
 //! - [`hex`]: bytes as lower-case hexadecimal text and back
 #![forbid(unsafe_code)]
@@ -26,6 +26,6 @@ pub mod tor_network;
 pub mod vectors;
 
 pub use memory::folder_in_memory;
-pub use programs::started;
+pub use programs::{resident_bytes, started};
 pub use search::holds;
 pub use seeded::Seeded;

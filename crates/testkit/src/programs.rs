@@ -1,8 +1,7 @@
-//! Programs that not every machine has.
+//! Programs that not every machine has, and what one takes that runs.
 
-use std::env;
 use std::io::{self, ErrorKind, Write as _};
-use std::thread;
+use std::{env, fs, thread};
 
 /// What came of starting `program`; `None` where it is missing: the test that asked is named as
 /// skipped, and returns.
@@ -19,6 +18,13 @@ pub fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
         }
         outcome => Some(outcome.unwrap_or_else(|error| panic!("{program}: {error}"))),
     }
+}
+
+/// The memory that a process has in use, where the system tells.
+pub fn resident_bytes(process: u32) -> Option<u64> {
+    let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
+    Some(line.split_whitespace().next()?.parse::<u64>().ok()? * 1024)
 }
 
 /// Says that the test that runs here cannot, and why.

@@ -232,6 +232,10 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
     assert_eq!(sync.outcomes(1).await, [(envelope.id(), Said::Stored)]);
     assert_eq!(pull.envelopes(1).await[0].1, envelope.id());
     drop((pull, sync, fetching, leaving));
+    let of_tor = children_of(relay.process.pid()).into_iter();
+    let of_tor =
+        of_tor.filter_map(|pid| tortalk_testkit::resident_bytes(pid.as_raw_pid().cast_unsigned()));
+    println!("its Tor takes {} MiB", of_tor.sum::<u64>() >> 20);
 
     let log = relay.stop();
     assert!(log.contains("stopped"), "{log}");
