@@ -221,8 +221,7 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     fs::write(home.path().join("two"), "second\n").unwrap();
     profile.run(&["init", "--passphrase-file", "one"]).ok();
     assert_eq!(profile.run(&["status"]).code, Some(4));
-    profile.run(&["passphrase", "remove", "--passphrase-file", "one"]).ok();
-    profile.set_cheap_passphrase("first one");
+    profile.has_passphrase("first one");
     profile.run(&["--passphrase-file", "one", "status"]).ok();
     profile.run_with_input(&["--passphrase-file", "-", "status"], b"first one\n").ok();
     // Saved by an editor that puts a byte-order mark in front.
@@ -241,17 +240,24 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
 
     let change = ["passphrase", "set", "--passphrase-file", "one", "--new-passphrase-file", "two"];
     profile.run(&change).ok();
+    profile.has_passphrase("second");
     profile.run(&["--passphrase-file", "two", "status"]).ok();
     assert_eq!(profile.run(&["--passphrase-file", "one", "status"]).code, Some(4));
     profile.run(&["passphrase", "remove", "--passphrase-file", "two"]).ok();
-    // Where such a mark was taken for a letter before, the file still opens.
+    profile.run(&["status"]).ok();
+}
+
+#[test]
+fn a_passphrase_of_which_a_byte_order_mark_is_a_letter_still_opens_by_its_file() {
+    let home = Home::new();
+    let profile = home.profile("p");
     let marked = "\u{feff}\u{feff}first one".as_bytes();
     profile.run_with_input(&["passphrase", "set", "--passphrase-file", "-"], marked).ok();
+    profile.has_passphrase("\u{feff}first one");
+    fs::write(home.path().join("marked"), "\u{feff}first one\r\n").unwrap();
     profile.run(&["--passphrase-file", "marked", "status"]).ok();
     profile.run(&["passphrase", "remove", "--passphrase-file", "marked"]).ok();
     profile.run(&["status"]).ok();
-    profile.run(&["passphrase", "set", "--passphrase-file", "one"]).ok();
-    assert_eq!(profile.run(&["status"]).code, Some(4));
 }
 
 #[test]

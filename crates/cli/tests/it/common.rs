@@ -99,8 +99,18 @@ impl Profile<'_> {
     /// Gives it a passphrase that costs next to nothing: one that the program sets takes half a
     /// second at each opening.
     pub(crate) fn set_cheap_passphrase(&self, text: &str) {
-        let (profile, new) =
-            (profile::open(&self.dir, None).unwrap(), Passphrase::new(text.into()));
+        self.put_cheaply(None, text);
+    }
+
+    /// Sees that this is its passphrase, and lets it cost next to nothing from now on.
+    pub(crate) fn has_passphrase(&self, text: &str) {
+        assert!(profile::open(&self.dir, None).is_err(), "it opens without one");
+        self.put_cheaply(Passphrase::new(text.into()), text);
+    }
+
+    fn put_cheaply(&self, old: Option<Passphrase>, new: &str) {
+        let profile = profile::open(&self.dir, old.as_ref()).unwrap();
+        let new = Passphrase::new(new.into());
         profile.set_passphrase(new.as_ref(), Argon2Cost::MIN, &mut OsEntropy).unwrap();
     }
 

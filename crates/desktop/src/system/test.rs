@@ -88,6 +88,8 @@ fn a_missing_program_is_a_fault_only_where_every_test_has_to_run() {
         let run = |ci: &str| {
             let mut again = Command::new(this_program());
             again.args(["--exact", test]).env("PATH", "/nowhere").env("CI", ci).env_remove(INSIDE);
+            // Naming the frames of a panic would take longer than all else here.
+            again.env("RUST_BACKTRACE", "0");
             let output = again.output().expect("this program runs");
             let said = [output.stdout, output.stderr].concat();
             (output.status.success(), String::from_utf8_lossy(&said).into_owned())

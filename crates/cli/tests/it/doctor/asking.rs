@@ -47,6 +47,7 @@ fn a_profile_with_a_passphrase() {
         fs::write(home.path().join(name), text).unwrap();
     }
     profile.run(&["passphrase", "set", "--new-passphrase-file", "right"]).ok();
+    profile.has_passphrase("a good passphrase");
     let looks = profile.run(&["doctor"]);
     let line = "what was looked at looks right, but not the profile, which has a passphrase: give \
                 it with --passphrase-file";

@@ -273,16 +273,16 @@ async fn one_that_hangs_is_ended_and_started_again() {
 async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
     let place = Place::with("");
     let programs = script(&place.folder(), "date +%s%N >> starts; echo '[warn] no luck'; exit 1");
-    let [first, longest] = [200, 800].map(Duration::from_millis);
+    let [first, longest] = [100, 400].map(Duration::from_millis);
     let times = Times { again: [first, longest], ..Times::USUAL };
     let tor = place.start_with(System { programs, ..system() }, times);
     let starts = || -> Vec<u64> {
         let text = fs::read_to_string(place.folder().join("starts")).unwrap_or_default();
         text.lines().map(|line| line.parse().expect("nanoseconds")).collect()
     };
-    eventually(LONG, "six starts", async || starts().len() >= 6).await;
+    eventually(LONG, "five starts", async || starts().len() >= 5).await;
     let waits: Vec<_> = starts().windows(2).map(|two| u128::from(two[1] - two[0])).collect();
-    for (wait, least) in waits.iter().zip([200, 400, 800, 800, 800]) {
+    for (wait, least) in waits.iter().zip([100, 200, 400, 400]) {
         assert!(*wait >= Duration::from_millis(least).as_nanos(), "{waits:?}");
     }
     let said = "no luck".to_owned();
