@@ -11,8 +11,8 @@ use tortalk_relay::engine::{Batch, Registered};
 use tortalk_relay::rules::config::Quotas;
 use tortalk_relay::rules::quota::{DepositKey, check_expiry, cost_of};
 use tortalk_relay::rules::sync::{Incoming, Outcome};
-use tortalk_relay::store::memory::MemoryBackend;
 use tortalk_relay::store::{Queued, Reader as _, Writer as _};
+use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{CardDrop, PutCard, PutCardResult};
 
 /// Small ones, so that the fuzzer comes to their ends.

@@ -45,7 +45,7 @@ impl Clock {
         })
     }
 
-    /// A clock of the caller's, for tests.
+    /// One that says what this function does.
     pub fn new(clock: impl Fn() -> Now + Send + Sync + 'static) -> Self {
         Self(Arc::new(clock))
     }

@@ -6,7 +6,7 @@
 //! address, a key or an id of a client into a log.
 //!
 //! - [`rules`]: the decisions, free of sockets, clocks and gRPC
-//! - [`store`]: where things are kept: a trait, SQLite, memory
+//! - [`store`]: where things are kept: a trait, and SQLite behind it
 //! - [`engine`]: the rules applied to one transaction of a store
 //! - [`service`]: the gRPC service over them
 //! - [`server`]: listening, TLS, limits of connections, draining

@@ -14,7 +14,6 @@ use tortalk_rpc::{CardDrop, EnvelopeBytes};
 
 use crate::rules::quota::{Class, Held, Mailbox};
 
-pub mod memory;
 pub mod sqlite;
 
 /// Why the store did not do what it was asked to.

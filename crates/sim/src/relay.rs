@@ -18,8 +18,8 @@ use tortalk_relay::engine::{Batch, Registered, Sweep, check_card};
 use tortalk_relay::rules::config::Quotas;
 use tortalk_relay::rules::pull::{Proved, SendWindow, check_proof};
 use tortalk_relay::rules::sync::{self, Incoming, Outcome, Window};
-use tortalk_relay::store::memory::MemoryBackend;
 use tortalk_relay::store::{Reader as _, StoreError, Writer as _};
+use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{DepositRefusal, PullAck, PutCard, PutCardResult};
 use tortalk_wire::{EnvelopeBytes, StampBytes};
 

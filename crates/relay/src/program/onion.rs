@@ -131,7 +131,6 @@ mod tests {
     use tokio::time::timeout;
     use tonic::Request;
     use tortalk_keys::RelaySecret;
-    use tortalk_model::Epoch;
     use tortalk_rpc::v1::relay_service_server::RelayService as _;
     use tortalk_rpc::{AuthorityBytes, InfoQuestion};
     use tortalk_testkit::Seeded;
@@ -140,7 +139,7 @@ mod tests {
     use crate::env::{Clock, SharedEntropy};
     use crate::rules::config::Config;
     use crate::service::Environment;
-    use crate::store::memory::MemoryBackend;
+    use crate::store::sqlite::SqliteBackend;
 
     // req: RLY-76
     #[tokio::test(start_paused = true)]
@@ -150,7 +149,8 @@ mod tests {
         let key = secret.public();
         let entropy = SharedEntropy::new(Seeded::new(1));
         let environment = Environment { clock: Clock::system(), entropy };
-        let backend = MemoryBackend::new(Epoch::from_bytes([1; 16]));
+        let folder = tempfile::tempdir().expect("a folder");
+        let backend = SqliteBackend::open(folder.path(), &mut Seeded::new(2)).expect("a new one");
         let config = Config::new(vec![at.clone()]);
         let (relay, _thread) = Relay::start(&backend, config, secret, environment).expect("empty");
         let named = async || {

@@ -12,9 +12,9 @@ use tortalk_relay::engine::{Batch, Registered};
 use tortalk_relay::rules::config::Quotas;
 use tortalk_relay::rules::quota::{Class, DepositKey, Mailbox};
 use tortalk_relay::rules::sync::{Incoming, Outcome};
-use tortalk_relay::store::memory::MemoryBackend;
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_relay::store::{Backend, Reader, Totals, Writer};
+use tortalk_relay_memory::MemoryBackend;
 use tortalk_testkit::Seeded;
 
 use crate::support::{DAY, HOUR, Maker, Owner, START};

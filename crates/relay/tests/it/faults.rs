@@ -15,10 +15,10 @@ use tortalk_relay::env::{Clock, SharedEntropy};
 use tortalk_relay::rules::config::Config;
 use tortalk_relay::server::{ServeError, bind, serve};
 use tortalk_relay::service::{Environment, Relay};
-use tortalk_relay::store::memory::MemoryBackend;
 use tortalk_relay::store::{
     Backend, Group, Queued, Reader, StoreError, StoredCard, Totals, Writer,
 };
+use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::v1;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_testkit::Seeded;

@@ -13,9 +13,9 @@ use tortalk_relay::engine::{Batch, Registered};
 use tortalk_relay::rules::config::Quotas;
 use tortalk_relay::rules::quota::DepositKey;
 use tortalk_relay::rules::sync::{Incoming, Outcome};
-use tortalk_relay::store::memory::MemoryBackend;
 use tortalk_relay::store::sqlite::SqliteBackend;
 use tortalk_relay::store::{Backend, Reader, Writer};
+use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{CardDrop, DepositRefusal, PutCard, PutCardResult};
 use tortalk_testkit::Seeded;
 

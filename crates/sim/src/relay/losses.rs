@@ -2,7 +2,7 @@
 
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{Epoch, UnixMillis};
-use tortalk_relay::store::memory::MemoryBackend;
+use tortalk_relay_memory::MemoryBackend;
 
 use super::{Deed, Relay};
 use crate::device::works;

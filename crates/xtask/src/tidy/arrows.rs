@@ -27,7 +27,11 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     ("relay", &["rpc", "wire", "keys", "model", "sqlite", "tor"]),
-    ("sim", &["mesh", "link", "wire", "seal", "keys", "model", "store", "relay", "rpc"]),
+    ("relay-memory", &["relay", "rpc", "sqlite", "model"]),
+    (
+        "sim",
+        &["mesh", "link", "wire", "seal", "keys", "model", "store", "relay", "relay-memory", "rpc"],
+    ),
     ("client", &["node"]),
     ("cli", &["client", "node"]),
     ("desktop", &["client", "node", "qr"]),
@@ -42,6 +46,8 @@ const TEST_ARROWS: &[&str] = &["testkit"];
 /// What single crates may use in their tests besides.
 const TEST_ARROWS_OF: &[(&str, &[&str])] = &[
     ("mesh", &["store", "link"]),
+    // A second store, to which the first is held.
+    ("relay", &["relay-memory"]),
     // What a node says to relays is tried on a real one.
     ("node", &["relay"]),
     // And what the doctor says of them.

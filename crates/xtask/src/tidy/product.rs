@@ -6,7 +6,7 @@ use crate::report::Report;
 use crate::rust::{Source, closing, words};
 
 /// Crates that are checks themselves.
-const CHECKS: &[&str] = &["shim", "sim", "testkit", "xtask"];
+const CHECKS: &[&str] = &["relay-memory", "shim", "sim", "testkit", "xtask"];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     for name in tree.crate_names().into_iter().filter(|name| !CHECKS.contains(name)) {

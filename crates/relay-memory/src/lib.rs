@@ -1,18 +1,20 @@
-//! A store in memory, for tests and the simulator. It keeps every promise of a
-//! store but the one about the power going off.
+//! A relay's store in memory, for simulated relays and for the relay's own tests. It keeps every
+//! promise of a store but the one about the power going off, and never ends up in a program
+//! that people run.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use tortalk_model::{Envelope, EnvelopeId, Epoch, MailboxKey, PurgeHash, UnixMillis};
-use tortalk_rpc::EnvelopeBytes;
-use tortalk_sqlite::StoreFault;
-
-use super::{
+use tortalk_relay::rules::quota::{Class, Mailbox};
+use tortalk_relay::store::{
     Backend, Group, MailboxId, Queued, Reader, Room, Row, StoreError, StoredCard, Sums, Totals,
     Writer,
 };
-use crate::rules::quota::{Class, Mailbox};
+use tortalk_rpc::EnvelopeBytes;
+use tortalk_sqlite::StoreFault;
 
 /// A store that is gone when the last handle is.
 #[derive(Debug, Clone)]
