@@ -25,6 +25,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             }
         }
         check_lints(tree, name, &folder, report);
+        check_examples(tree, &folder, report);
     }
 }
 
@@ -51,5 +52,27 @@ fn check_lints(tree: &Tree, name: &str, folder: &str, report: &mut Report) {
     if !inherits {
         let kind = if SANS_IO.contains(&name) { "sans-IO crate" } else { "crate" };
         report.fault(&path, 0, format!("{kind} without [lints] workspace = true; add it"));
+    }
+}
+
+/// Looking for examples takes each run of the tests a third of a second for each library, so those
+/// that have none say so. An example in one of them would never run.
+fn check_examples(tree: &Tree, folder: &str, report: &mut Report) {
+    let manifest = format!("{folder}/Cargo.toml");
+    if !tree.text(&manifest).is_some_and(|text| text.contains("\ndoctest = false")) {
+        return;
+    }
+    for (path, text) in tree.matching(&format!("{folder}/src/"), ".rs") {
+        let comments = Source::new(text).comments;
+        let fences = comments.lines().zip(1..).filter_map(|(line, number)| {
+            let line = line.trim();
+            let doc = line.strip_prefix("///").or_else(|| line.strip_prefix("//!"))?;
+            Some((number, doc.trim_start().strip_prefix("```")?))
+        });
+        for (number, _) in fences.step_by(2).filter(|(_, language)| *language != "text") {
+            let why =
+                format!("this example is never run; take `doctest = false` out of {manifest}");
+            report.fault(path, number, why);
+        }
     }
 }

@@ -273,6 +273,18 @@ fn roots_state_what_they_forbid() {
 }
 
 #[test]
+fn an_example_stands_only_where_it_is_run() {
+    let at = "crates/a/src/b.rs";
+    let run = ("crates/a/Cargo.toml", "[lints]\nworkspace = true");
+    let not_run = ("crates/a/Cargo.toml", "[lib]\ndoctest = false\n[lints]\nworkspace = true");
+    let drawing = "//! ```text\n//! a -> b\n//! ```\n";
+    let example = format!("{drawing}    /// ```\n    /// a();\n    /// ```\n");
+    clean(roots::check, &[not_run, (at, drawing)]);
+    clean(roots::check, &[run, (at, &example)]);
+    one(roots::check, &[not_run, (at, &example)], "crates/a/src/b.rs:4: ", "never run");
+}
+
+#[test]
 fn dependencies_have_reasons_and_one_origin() {
     let manifest = "[workspace]\nodd = 1\n[workspace.dependencies]\n# Heading.\n\
                     tortalk-model = { path = \"crates/model\" }\ntokio = \"1\"\n\
