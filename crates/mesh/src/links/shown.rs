@@ -30,7 +30,7 @@ impl Links {
         self.all_with(identity).find_map(|link| link.store_id)
     }
 
-    /// Of several links the one that has said it last.
+    /// Of several links it is that of the last hello.
     pub(crate) fn clock_shown_by(&self, identity: &IdentityKey) -> Option<PeerClock> {
         self.all_with(identity).filter_map(|link| link.clock).max_by_key(|clock| clock.at)
     }

@@ -155,7 +155,7 @@ impl Messages {
 }
 
 impl Mesh {
-    /// As above for all contacts: a clock was set, or this node has started.
+    /// As [`Messages::consider`], for all contacts: a clock was set, or this node has started.
     pub(crate) fn consider_everybody(&mut self) {
         self.messages.considering.everybody = true;
         self.messages.receipts.look_at_all();

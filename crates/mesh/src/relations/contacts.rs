@@ -321,7 +321,7 @@ impl Mesh {
         }
     }
 
-    /// The same for everybody whose card was here before names were learnt from cards.
+    /// Learns the names of those whose cards were here before names were learnt from cards.
     pub(crate) fn learn_names<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for identity in self.people.ids().collect::<Vec<_>>() {
             if self.people.learn_name(step, &identity) {
