@@ -142,14 +142,21 @@ fn compile(tree: &Path, built: &Path, bins: &[&str], examples: &[&str]) -> Outco
     cargo.args(["build", "--locked", "--quiet"]).args(repo::AS_TESTED);
     cargo.args(bins.iter().flat_map(|name| ["--bin", name]));
     cargo.args(examples.iter().flat_map(|name| ["--example", name]));
-    // A fault may leave warnings: they are shown where it does not build at all.
     let output = cargo.stderr(Stdio::piped()).output();
     let output = output.map_err(|error| format!("cargo does not start: {error}"))?;
     if output.status.success() {
         return Ok(());
     }
-    eprint!("{}", String::from_utf8_lossy(&output.stderr));
+    // Faults leave hundreds of warnings, between which nobody would find an error.
+    let said = String::from_utf8_lossy(&output.stderr);
+    for paragraph in said.split("\n\n").filter(|paragraph| !is_warning(paragraph)) {
+        eprintln!("{paragraph}\n");
+    }
     Err(format!("the programs do not build with their faults: see {}", tree.display()))
+}
+
+fn is_warning(paragraph: &str) -> bool {
+    paragraph.starts_with("warning") && !paragraph.contains("\nerror")
 }
 
 /// Not in place: a program of the last run may still be ending.

@@ -42,6 +42,7 @@ pub(crate) struct How {
 struct Case {
     id: String,
     verdict: String,
+    detail: String,
 }
 
 #[derive(Deserialize)]
@@ -245,7 +246,13 @@ impl Suite {
             Some(_) => case.verdict == "fail",
             None => case.verdict != "pass",
         };
-        Ok(verdicts.cases.iter().filter(not_passed).map(|case| case.id.clone()).collect())
+        let not_passed = verdicts.cases.iter().filter(not_passed);
+        if fault.is_none() {
+            for Case { id, verdict, detail } in not_passed.clone() {
+                eprintln!("{verdict} {id}: {detail}");
+            }
+        }
+        Ok(not_passed.map(|case| case.id.clone()).collect())
     }
 
     /// Whether a command ends with 1, as whatever notices a fault of ours does; any other code
