@@ -171,6 +171,11 @@ fn a_program_drives_a_node_through_its_lines() {
 
 #[test]
 fn a_node_ends_with_its_terminal_unless_it_was_told_to_live_on() {
+    // The tests themselves may run under `nohup`. A signal that is ignored is so in children, too;
+    // one that is caught is not.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build().unwrap();
+    let hangup = tokio::signal::unix::SignalKind::hangup();
+    let _caught = runtime.block_on(async { tokio::signal::unix::signal(hangup) }).unwrap();
     let home = Home::new();
     let alice = home.profile("alice");
     let mut node = alice.start();
