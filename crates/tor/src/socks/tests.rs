@@ -37,6 +37,19 @@ async fn fails(socks: SocketAddr, destination: &Destination) -> ConnectError {
     connected.expect_err("there is nothing to be reached")
 }
 
+/// Why a service that is up does not let us in. That it was not reached is no answer: a new one
+/// may not be found yet, and a circuit may fail.
+async fn refuses(socks: SocketAddr, destination: &Destination) -> ConnectError {
+    let until = tokio::time::Instant::now() + Duration::from_secs(60);
+    loop {
+        let error = fails(socks, destination).await;
+        if error != ConnectError::NotReached || tokio::time::Instant::now() >= until {
+            return error;
+        }
+        tokio::time::sleep(Duration::from_millis(500)).await;
+    }
+}
+
 /// What is sent comes back, and nothing before it.
 async fn echoes(mut stream: Stream) {
     stream.write_all(b"torTalk").await.expect("it is open");
@@ -151,7 +164,7 @@ async fn what_went_wrong_is_told_apart() {
     assert_eq!(fails(socks, &to("", 80)).await, ConnectError::BadName);
     assert_eq!(fails(socks, &to("a".repeat(256), 80)).await, ConnectError::BadName);
     // 05: a port that the service does not have.
-    assert_eq!(fails(socks, &to(&service.host, 81)).await, ConnectError::Refused);
+    assert_eq!(refuses(socks, &to(&service.host, 81)).await, ConnectError::Refused);
 
     // 01: nobody listens behind the service's port. That is known of a Tor with extended errors.
     let unused = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
@@ -159,18 +172,18 @@ async fn what_went_wrong_is_told_apart() {
     drop(unused);
     let mut control = network.speak();
     let closed = to(control.add_onion(&format!("NEW:ED25519-V3 Port=80,{target}")), 80);
-    assert_eq!(fails(socks, &closed).await, ConnectError::Refused);
+    assert_eq!(refuses(socks, &closed).await, ConnectError::Refused);
     assert_eq!(fails(plain, &closed).await, ConnectError::NotReached);
 
     // F4 and F5: a service that opens to others.
     let key = data_encoding::BASE32_NOPAD.encode(&[9; 32]);
     let locked = format!("NEW:ED25519-V3 Flags=V3Auth ClientAuthV3={key} Port=80,{target}");
     let locked = to(control.add_onion(&locked), 80);
-    assert_eq!(fails(socks, &locked).await, ConnectError::NotAllowed);
+    assert_eq!(refuses(socks, &locked).await, ConnectError::NotAllowed);
     let (name, _) = locked.host.split_once('.').expect("a service");
     let key = data_encoding::BASE64.encode(&[7; 32]);
     control.ask(&format!("ONION_CLIENT_AUTH_ADD {name} x25519:{key}"));
-    assert_eq!(fails(socks, &locked).await, ConnectError::NotAllowed);
+    assert_eq!(refuses(socks, &locked).await, ConnectError::NotAllowed);
 }
 
 #[test]
