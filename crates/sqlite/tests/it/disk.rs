@@ -3,6 +3,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
 
 use crate::common::{SCHEMA, count, insert};
 use tortalk_sqlite::{DirLock, LockError, OpenError, Schema, StoreFault, open};
@@ -25,8 +26,13 @@ impl Mount {
         self.0.path()
     }
 
+    /// It is refused while a file is open for writing, be it by a program that another test is
+    /// starting.
     fn remount(&self, options: &str) {
-        assert!(mount(&["-o", &format!("remount,{options}")], self.path()), "remount {options}");
+        let until = Instant::now() + Duration::from_secs(10);
+        while !mount(&["-o", &format!("remount,{options}")], self.path()) {
+            assert!(Instant::now() < until, "remount {options}");
+        }
     }
 }
 
