@@ -335,10 +335,11 @@ fn a_disk_that_cannot_be_written_keeps_the_file() {
     let _full = std::fs::write(&ballast, vec![1; 128 * 1024]);
     let full = set(&file, "user", "username", &name("Bob"));
     let names = std::fs::read_dir(dir.path()).unwrap().count();
-    let remounted = run("mount", &["-o", "remount,ro", at]);
+    // Refused while a program that another test is starting holds our files.
+    let remounted = (0..1000).any(|_| run("mount", &["-o", "remount,ro", at]));
     let read_only = set(&file, "user", "username", &name("Bob"));
     let text = std::fs::read_to_string(&file);
-    let unmounted = run("umount", &[at]);
+    let unmounted = run("umount", &["-l", at]);
 
     assert!(remounted && unmounted);
     assert_eq!(names, 2, "something was left beside the file");

@@ -5,6 +5,7 @@ use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Instant;
 
 use super::skip::skipped;
 use super::{ALONE, Home, Profile};
@@ -29,8 +30,13 @@ impl Disk {
         profile
     }
 
+    /// It is refused while a file is open for writing, be it by a program that another test is
+    /// starting.
     pub(crate) fn remount(&self, options: &str) {
-        assert!(mount(&["-o", &format!("remount,{options}")], self.0.path()), "{options}");
+        let until = Instant::now() + super::PATIENCE;
+        while !mount(&["-o", &format!("remount,{options}")], self.0.path()) {
+            assert!(Instant::now() < until, "{options}");
+        }
     }
 
     /// Takes all space that is left.
