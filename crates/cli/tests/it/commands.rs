@@ -258,6 +258,10 @@ fn a_passphrase_of_which_a_byte_order_mark_is_a_letter_still_opens_by_its_file()
     profile.run(&["--passphrase-file", "marked", "status"]).ok();
     profile.run(&["passphrase", "remove", "--passphrase-file", "marked"]).ok();
     profile.run(&["status"]).ok();
+    // After one was removed, another can be set.
+    fs::write(home.path().join("one"), "first one\n").unwrap();
+    profile.run(&["passphrase", "set", "--passphrase-file", "one"]).ok();
+    assert_eq!(profile.run(&["status"]).code, Some(4));
 }
 
 #[test]

@@ -11,8 +11,8 @@ const DIGITS: usize = 4;
 /// Who has which name, over contacts and strangers.
 #[derive(Default)]
 pub struct Names {
-    /// Names and identities as they were seen last: comparing thousands fits into a frame,
-    /// folding and sorting them does not.
+    /// Names and identities as they were seen last: comparing thousands for each frame costs
+    /// less than folding and sorting them.
     seen: Vec<(String, String)>,
     /// The identities of each folded name.
     called: BTreeMap<String, BTreeSet<String>>,

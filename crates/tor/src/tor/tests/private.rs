@@ -280,9 +280,9 @@ async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
         let text = fs::read_to_string(place.folder().join("starts")).unwrap_or_default();
         text.lines().map(|line| line.parse().expect("nanoseconds")).collect()
     };
-    eventually(LONG, "five starts", async || starts().len() >= 5).await;
+    eventually(LONG, "six starts", async || starts().len() >= 6).await;
     let waits: Vec<_> = starts().windows(2).map(|two| u128::from(two[1] - two[0])).collect();
-    for (wait, least) in waits.iter().zip([100, 200, 400, 400]) {
+    for (wait, least) in waits.iter().zip([100, 200, 400, 400, 400]) {
         assert!(*wait >= Duration::from_millis(least).as_nanos(), "{waits:?}");
     }
     let said = "no luck".to_owned();
