@@ -1,0 +1,202 @@
+//! Profiles for the app, and headless nodes for it to talk to.
+
+use std::cell::RefCell;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+use tokio::runtime::{Builder, Runtime};
+use tortalk_client::profiles::{self, Passphrase};
+use tortalk_client::session::{Reach, Session};
+use tortalk_node::control::client::Client;
+use tortalk_node::control::protocol::{MessageLine, Request, Response, Status};
+
+use super::{wait_for, wait_until};
+
+/// Loopback only and no discovery: a node meets only the peers that its test names.
+const NETWORK: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
+
+static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
+    Builder::new_multi_thread().worker_threads(2).enable_all().build().expect("a runtime")
+});
+
+/// A profile folder for the app.
+pub(crate) struct Profile {
+    dir: PathBuf,
+    peers_dir: PathBuf,
+    passphrase: RefCell<Option<String>>,
+    peer_addresses: RefCell<Vec<String>>,
+}
+
+/// Set-up, before the app starts.
+impl Profile {
+    pub(super) fn new(dir: PathBuf, peers_dir: PathBuf) -> Self {
+        write_settings(&dir, &[]);
+        Self { dir, peers_dir, passphrase: RefCell::default(), peer_addresses: RefCell::default() }
+    }
+
+    pub(crate) fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    /// Creates the identity in an empty profile.
+    pub(crate) fn create(&self, name: &str, passphrase: Option<&str>) {
+        self.passphrase.replace(passphrase.map(str::to_owned));
+        profiles::create(&self.dir, name, self.passphrase().as_ref()).expect("a new profile");
+    }
+
+    /// Makes the app's node connect to this loopback port. Rewrites `settings.toml`.
+    pub(crate) fn dial(&self, port: u16) {
+        self.peer_addresses.borrow_mut().push(format!("127.0.0.1:{port}"));
+        write_settings(&self.dir, &self.peer_addresses.borrow());
+    }
+
+    /// Starts a node that the app will list as nearby.
+    pub(crate) fn add_stranger(&self, name: &str) -> Peer {
+        let peer = Peer::start(&self.peers_dir, name);
+        self.dial(peer.status().port);
+        peer
+    }
+
+    /// Starts a node that is a mutual contact of this profile.
+    pub(crate) fn add_contact(&self, name: &str) -> Peer {
+        let mut peer = self.add_stranger(name);
+        let card = |response| match response {
+            Response::OwnCard(own) => own.card,
+            other => panic!("not a card: {other:?}"),
+        };
+        let profile = profiles::open(&self.dir, profiles::given(self.passphrase()));
+        let session = Session::start(profile.expect("the profile opens"), Reach::Profile);
+        let session = RUNTIME.block_on(session).expect("the app is not running yet");
+        let ask = |request| RUNTIME.block_on(session.request(request)).expect("it is accepted");
+        ask(Request::Import { card: card(peer.ask(Request::OwnCard)), name: name.to_owned() });
+        let own = status(ask(Request::Status));
+        peer.ask(Request::Import { card: card(ask(Request::OwnCard)), name: own.name });
+        peer.contact = Some(own.identity);
+        RUNTIME.block_on(session.close()).expect("the node stops");
+        peer
+    }
+
+    fn passphrase(&self) -> Option<Passphrase> {
+        self.passphrase.borrow().clone().and_then(Passphrase::new)
+    }
+}
+
+/// Requests to the running app's node, over its control socket.
+impl Profile {
+    /// Returns `None` if no node is running or it refuses the request.
+    pub(crate) fn try_ask(&self, request: Request) -> Option<Response> {
+        RUNTIME
+            .block_on(async { Client::connect(&self.dir).await.ok()?.request(request).await.ok() })
+    }
+
+    /// Waits for the node to run, then sends the request once.
+    #[track_caller]
+    pub(crate) fn ask(&self, request: Request) -> Response {
+        let client =
+            wait_for("the app's node", || RUNTIME.block_on(Client::connect(&self.dir)).ok());
+        RUNTIME.block_on(client.request(request)).expect("the app's node accepts the request")
+    }
+
+    #[track_caller]
+    pub(crate) fn status(&self) -> Status {
+        status(self.ask(Request::Status))
+    }
+
+    /// The messages of all conversations.
+    #[track_caller]
+    pub(crate) fn history(&self) -> Vec<MessageLine> {
+        messages(self.ask(HISTORY))
+    }
+
+    /// Waits until the node has stored a message with this text.
+    #[track_caller]
+    pub(crate) fn wait_for_message(&self, text: &str) -> MessageLine {
+        wait_for(&format!("the message {text:?} in the app's node"), || {
+            self.history().into_iter().find(|message| message.text.as_deref() == Some(text))
+        })
+    }
+}
+
+/// A headless node in the test process. Dropping it takes it offline.
+pub(crate) struct Peer {
+    session: Option<Session>,
+    /// The identity of the profile that added it as a contact.
+    contact: Option<String>,
+}
+
+impl Peer {
+    fn start(parent: &Path, name: &str) -> Self {
+        fs::create_dir_all(parent).expect("the folder is writable");
+        // Two peers may have the same name.
+        let dir = tempfile::tempdir_in(parent).expect("the folder is writable").keep();
+        write_settings(&dir, &[]);
+        let profile = profiles::create(&dir, name, None).expect("a new profile");
+        let session = RUNTIME.block_on(Session::start(profile, Reach::Network));
+        Self { session: Some(session.expect("the node starts")), contact: None }
+    }
+
+    #[track_caller]
+    pub(crate) fn ask(&self, request: Request) -> Response {
+        let session = self.session.as_ref().expect("it is taken only on drop");
+        RUNTIME.block_on(session.request(request)).expect("the peer accepts the request")
+    }
+
+    pub(crate) fn status(&self) -> Status {
+        status(self.ask(Request::Status))
+    }
+
+    /// Sends a message to the profile whose contact this is. It is queued while the app is off.
+    #[track_caller]
+    pub(crate) fn send(&self, text: &str) {
+        let to = self.contact.clone().expect("the peer was added as a contact");
+        self.ask(Request::Send { to, text: text.to_owned() });
+    }
+
+    /// The texts that this node has received, oldest first.
+    pub(crate) fn received(&self) -> Vec<String> {
+        let mut messages = messages(self.ask(HISTORY));
+        messages.sort_by_key(|message| message.row);
+        let incoming = messages.into_iter().filter(|message| message.direction == "in");
+        incoming.filter_map(|message| message.text).collect()
+    }
+
+    #[track_caller]
+    pub(crate) fn wait_for_message(&self, text: &str) {
+        let has_arrived = || self.received().iter().any(|received| received == text);
+        wait_until(&format!("the message {text:?} at the peer"), has_arrived);
+    }
+}
+
+impl Drop for Peer {
+    fn drop(&mut self) {
+        if let Some(session) = self.session.take() {
+            let _stopped = RUNTIME.block_on(session.close());
+        }
+    }
+}
+
+const HISTORY: Request = Request::History {
+    with: None,
+    before: None,
+    below: None,
+    after: None,
+    limit: Some(1000),
+    search: None,
+};
+
+fn write_settings(dir: &Path, peers: &[String]) {
+    fs::create_dir_all(dir).expect("the folder is writable");
+    let settings = format!("{NETWORK}peers = {peers:?}\n");
+    fs::write(dir.join("settings.toml"), settings).expect("the folder is writable");
+}
+
+fn status(response: Response) -> Status {
+    let Response::Status(status) = response else { panic!("not a status: {response:?}") };
+    *status
+}
+
+fn messages(response: Response) -> Vec<MessageLine> {
+    let Response::History { messages } = response else { panic!("not a history: {response:?}") };
+    messages
+}

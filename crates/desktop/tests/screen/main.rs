@@ -1,0 +1,10 @@
+//! End-to-end tests: the real `tortalk-desktop` binary in a real window, observed from outside.
+//!
+//! Run them with `cargo test --workspace --test screen -- --include-ignored`. `.ci/steps` lists
+//! the Debian packages they need.
+#![forbid(unsafe_code)]
+#![cfg(target_os = "linux")]
+
+mod features;
+mod first_contact;
+mod harness;
