@@ -7,6 +7,7 @@
 //! - [`vectors`]: the files in `spec/vectors/`, written and checked
 //! - [`crash`]: what a store holds after the power went off, at every moment
 //! - [`disk`]: a disk that is full or fails
+//! - [`executable`]: programs and scripts that a test creates and then runs
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`started`]: programs that not every machine has; [`resident_bytes`]: what one takes
@@ -17,6 +18,7 @@
 
 pub mod crash;
 pub mod disk;
+pub mod executable;
 pub mod hex;
 mod memory;
 mod programs;

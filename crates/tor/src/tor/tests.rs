@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tortalk_testkit::executable;
 use tortalk_testkit::tor_network::TorNetwork;
 
 use super::*;
@@ -129,8 +130,7 @@ async fn until_working(tor: &Tor) {
 /// A program that does this in a shell, with the arguments of Tor.
 fn script(folder: &Path, text: &str) -> Programs {
     let path = folder.join("tor.sh");
-    fs::write(&path, format!("#!/bin/sh\n{text}\n")).expect("the folder is there");
-    fs::set_permissions(&path, fs::Permissions::from_mode(0o700)).expect("it is ours");
+    executable::write_script(&path, &format!("#!/bin/sh\n{text}\n"));
     Programs { tor: Some(path), ..Programs::of_system() }
 }
 

@@ -4,6 +4,8 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
+use tortalk_testkit::executable;
+
 use crate::common::skip::skipped;
 use crate::common::{Home, Outcome, Profile};
 
@@ -72,7 +74,7 @@ fn a_profile_of_somebody_else() {
     }
     // Who is nobody has to reach the program.
     let program = home.path().join("tortalk");
-    fs::copy(env!("CARGO_BIN_EXE_tortalk"), &program).unwrap();
+    executable::copy(env!("CARGO_BIN_EXE_tortalk").as_ref(), &program);
     let doctor = || {
         let mut command = Command::new("setpriv");
         command.args(user).arg(&program).args(["doctor", "--profile"]).arg(&profile.dir);
