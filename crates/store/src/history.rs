@@ -98,6 +98,14 @@ impl Rows {
     }
 }
 
+/// `Some(row)` is [`Rows::before`] and `None` is [`Rows::ALL`]. This is the only conversion from an
+/// `Option`, so that the type of a bare `None` can be inferred.
+impl From<Option<u64>> for Rows {
+    fn from(before: Option<u64>) -> Self {
+        Self { before, ..Self::ALL }
+    }
+}
+
 /// A message as a person sees it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HistoryEntry {
@@ -129,16 +137,17 @@ pub struct HistoryEntry {
 
 impl Store {
     /// At most `limit` messages of `rows`, newest first: with `contact` or with
-    /// everybody.
+    /// everybody. `rows` is a [`Rows`], or an `Option` of the row before which the page ends.
     ///
     /// # Errors
     /// When the database cannot be read or a row is damaged.
     pub fn history(
         &self,
         contact: Option<&IdentityKey>,
-        rows: Rows,
+        rows: impl Into<Rows>,
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
+        let rows = rows.into();
         self.db.at_once(|| {
             let Some(whose) = self.whose(contact)? else { return Ok(Vec::new()) };
             let mut found = Vec::new();
@@ -224,9 +233,10 @@ impl Store {
         &self,
         words: &str,
         contact: Option<&IdentityKey>,
-        rows: Rows,
+        rows: impl Into<Rows>,
         limit: usize,
     ) -> Result<Vec<HistoryEntry>, StoreError> {
+        let rows = rows.into();
         let Some(whose) = self.whose(contact)? else { return Ok(Vec::new()) };
         let words = Words::of(words);
         if words.is_empty() || limit == 0 {

@@ -34,6 +34,19 @@ fn conversation() -> World {
 }
 
 #[test]
+fn an_optional_row_selects_the_same_pages_as_rows() {
+    let store = &conversation().store;
+    let newest = store.history(None, None, 2).expect("a read");
+    assert_eq!(ids(&newest), [6, 5]);
+    let before = newest[1].row;
+    assert_eq!(ids(&store.history(None, Some(before), 2).expect("a read")), [3, 2]);
+    let hits = store.search("harbour", None, None, 9).expect("a read");
+    assert_eq!(ids(&hits), [3, 2, 1]);
+    let older = store.search("harbour", None, Some(hits[0].row), 9).expect("a read");
+    assert_eq!(ids(&older), [2, 1]);
+}
+
+#[test]
 fn pages_go_back_in_time_and_leave_out_what_nobody_sees() {
     let world = conversation();
     let all = world.store.history(None, Rows::ALL, 10).expect("a read");
