@@ -210,6 +210,9 @@ pub(super) async fn keep_in_step(
                 tokio::time::sleep(LEAVING).await;
                 drop(before);
             });
+        } else {
+            // Switching Safety on waits until every earlier list is released.
+            drop(before);
         }
         tokio::select! {
             changed = interfaces.changed() => {
