@@ -4,6 +4,7 @@
 //! of ours, so that a mistake in one of them cannot silence its own check.
 #![forbid(unsafe_code)]
 
+mod api;
 mod drop_checks;
 mod fuzz;
 mod mutants;
@@ -39,6 +40,8 @@ enum Command {
     Trace(trace::Options),
     /// Every number, label and code of the spec against `model` and `proto`
     Numbers(numbers::Options),
+    /// The public API of the library crates against that of a released commit
+    Api(api::Options),
     /// Removes checks one requirement at a time and expects its test to fail
     DropChecks(drop_checks::Options),
     /// Many nodes and relays in virtual time, with faults drawn from seeds
@@ -65,6 +68,7 @@ fn main() -> ExitCode {
         Command::Tidy(options) => tidy::run(&options),
         Command::Trace(options) => trace::run(&options),
         Command::Numbers(options) => numbers::run(&options),
+        Command::Api(options) => api::run(&options),
         Command::DropChecks(options) => drop_checks::run(&options),
         Command::Sim(options) => sim::run(&options),
         Command::Tour(options) => tour::run(&options),
