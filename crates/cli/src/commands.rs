@@ -28,6 +28,7 @@ mod requests;
 mod run;
 mod safety;
 mod send;
+mod setting_issues;
 mod status;
 
 /// The largest input that is read as a whole; larger ones are refused unread.

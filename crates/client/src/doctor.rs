@@ -30,6 +30,7 @@ mod node;
 mod reach;
 mod relays;
 mod said;
+mod settings;
 mod tor;
 
 /// What is looked at, causes before effects: without a disk there is no store,
@@ -214,6 +215,7 @@ async fn look_around(
                 neighbours::look(settings, running, &chosen, found).await;
             }
             relays::look(settings, running, found);
+            settings::look(settings, dir, running, found);
         }
         // Where there is no profile or it does not open, that was said above.
         Err(error) if running.is_some() => {

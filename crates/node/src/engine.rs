@@ -160,6 +160,8 @@ pub(crate) struct Engine {
     config: MeshConfig,
     /// The settings that hold in this run, whatever the file says meanwhile.
     in_force: Settings,
+    /// The next Tor gets other settings than the one in use.
+    tor_change_pending: bool,
     around: Surroundings,
     table: LinkTable,
     /// `None` until they are read.
@@ -227,6 +229,7 @@ impl Engine {
             keyring,
             config,
             in_force,
+            tor_change_pending: false,
             around,
             table: LinkTable::default(),
             contacts: None,

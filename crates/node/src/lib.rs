@@ -13,14 +13,16 @@
 //! - [`control`]: how other processes talk to a running node
 //! - `outlet`: the one place where connections leave from, and Safety's rules for them
 //! - `safety`: what is wanted of Safety, and how it stands
+//! - [`audit`]: settings that have no effect
 //! - `observed`: what a node has noticed of its network, for `diagnose`
 //! - [`node`]: starts all of it and sees it to its end; [`Handle`] talks to it
 //!
 //! This crate decides nothing of the protocol, and never logs a key, a text or
-//! an address.
+//! an address, except for addresses in settings that it warns about.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod audit;
 mod clock;
 pub mod control;
 pub mod discovery;
@@ -35,6 +37,7 @@ mod outlet;
 pub mod profile;
 mod relays;
 mod safety;
+mod tor_settings;
 
 pub use clock::Clock;
 pub use handle::{Events, Handle, Pending};

@@ -3,8 +3,6 @@
 mod neighbourhood;
 
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::time::Duration;
@@ -15,10 +13,10 @@ use tortalk_link::LinkSelf;
 use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::entropy;
 use tortalk_model::{InstanceId, StoreId};
-use tortalk_settings::{HostPort, SETTINGS_FILE, Settings, TorPort};
+use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::{Store, StoreError};
-use tortalk_tor::PortAddress;
 
+use crate::audit;
 use crate::clock::Clock;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
@@ -29,10 +27,11 @@ use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
 use crate::links::Links;
 use crate::links::listener::{First, ListenError, Listeners, Port, Reach};
 use crate::onions::Follower;
-use crate::outlet::{LOCALHOST, Outlet};
+use crate::outlet::Outlet;
 use crate::profile::Profile;
 use crate::relays::{self, Common, Dialler, OwnRelay, Relays, Times, Tls};
 use crate::safety::Switch;
+use crate::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use neighbourhood::Neighbourhood;
 
 /// Links get this long to say goodbye.
@@ -157,6 +156,9 @@ impl Node {
         config.relays = surroundings.own_relays.iter().filter_map(OwnRelay::address).collect();
         config.awaits_relays = config.relays.len() < surroundings.own_relays.len();
         if let (Some(listeners), Some(links)) = (listeners, links.clone()) {
+            for issue in audit::check(&settings, profile.dir(), None) {
+                tracing::warn!("{}", issue.message);
+            }
             let outlet = links.outlet();
             let strict = outlet.strict();
             let neighbourhood =
@@ -178,13 +180,7 @@ impl Node {
                 links: Arc::clone(&links),
                 to_engine: surroundings.to_self.clone(),
                 folder: profile.dir().join(TOR_FOLDER),
-                listen: settings
-                    .tor
-                    .listen
-                    .as_ref()
-                    .and_then(address)
-                    // All interfaces would be open to everybody there.
-                    .filter(|at| !at.ip().is_unspecified()),
+                listen: listen_address(&settings),
             };
             helpers.push(tokio::spawn(follower.run()));
             let (peers, to_engine) = (settings.network.peers, surroundings.to_self.clone());
@@ -330,52 +326,6 @@ impl Parts {
     }
 }
 
-/// The folder of the node's own Tor, in the profile's.
-const TOR_FOLDER: &str = "tor";
-
-/// Which Tor the settings want, and how.
-fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options {
-    let socks = settings.server.tor_socks.as_ref();
-    // A name would have to be asked for, which tells who listens that there is a Tor.
-    let name = socks.filter(|socks| port_address(socks).is_none());
-    tortalk_tor::Options {
-        folder: profile.join(TOR_FOLDER),
-        mistake: name.map(|name| {
-            format!(
-                "`tor_socks` in settings.toml has the name {name}, and no name is asked for: \
-                 write the IP address there, and start torTalk anew"
-            )
-        }),
-        socks: socks.and_then(port_address),
-        control: settings
-            .tor
-            .control
-            .as_ref()
-            .map(|control| port_address(control).unwrap_or(PortAddress::Tcp(NOBODY))),
-        bridges: settings.tor.bridges.clone(),
-        transports: settings.tor.transports.clone(),
-        ..tortalk_tor::Options::default()
-    }
-}
-
-/// No port is there: in place of one that the settings name, so that no other is tried.
-const NOBODY: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
-
-/// Where a port is; `None` for a name other than this machine's.
-fn port_address(port: &TorPort) -> Option<PortAddress> {
-    match port {
-        TorPort::Unix(path) => Some(PortAddress::Unix(path.clone())),
-        TorPort::Tcp(at) => address(at).map(PortAddress::Tcp),
-    }
-}
-
-/// The address that a setting names, if it is one.
-fn address(at: &HostPort) -> Option<SocketAddr> {
-    let ip =
-        if at.host == LOCALHOST { Ipv4Addr::LOCALHOST.into() } else { at.host.parse().ok()? };
-    Some(SocketAddr::new(ip, at.port))
-}
-
 /// Makes the connections with relays possible, and asks those of the settings
 /// for their keys that have none there. The receiver learns when all are gone.
 fn start_relays(
@@ -505,24 +455,5 @@ const fn port(settings: &Settings) -> Port {
     match settings.network.tcp_port {
         Some(port) => Port::Exactly(port),
         None => Port::Usual,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_name_in_place_of_tors_address_is_said_with_what_to_do() {
-        let options = |host: &str| {
-            let text = format!("[server]\ntor_socks = \"socks5h://{host}:9050\"\n");
-            tor_options(&Settings::parse(&text).expect("profiles have it"), Path::new("p"))
-        };
-        for host in ["localhost", "127.0.0.1", "10.152.152.10"] {
-            let options = options(host);
-            assert!(options.socks.is_some() && options.mistake.is_none(), "{host}");
-        }
-        let said = options("torbox").mistake.expect("a name has to be asked for");
-        assert!(said.contains("torbox:9050") && said.contains("write the IP address"), "{said}");
     }
 }

@@ -82,7 +82,8 @@ pub(crate) struct Outlet {
     /// Interfaces that may be used as things stand.
     usable: OnceLock<watch::Receiver<Usable>>,
     leases: Leases,
-    options: Options,
+    /// The options with which the next Tor is started.
+    options: watch::Sender<Options>,
     /// Whether a relay of the user's own is an onion service.
     onion_relay: watch::Sender<bool>,
     tor: watch::Sender<Option<Tor>>,
@@ -104,7 +105,7 @@ impl Outlet {
             safety: watch::channel(if safety { Safety::On } else { Safety::Off }).0,
             usable: OnceLock::new(),
             leases: Leases::default(),
-            options,
+            options: watch::channel(options).0,
             onion_relay: watch::channel(false).0,
             tor: watch::channel(None).0,
             tor_shown: watch::channel(TorShown::default()).0,
@@ -406,12 +407,17 @@ impl Outlet {
     /// Asks the system's resolver for a name.
     ///
     /// # Errors
-    /// `Unsupported` while Safety is on: the question itself tells who is to be talked with.
+    /// `Unsupported` for an onion name, and while Safety is on: the question itself tells who
+    /// is to be talked with.
     pub(crate) async fn look_up(
         self: &Arc<Self>,
         name: String,
         port: u16,
     ) -> io::Result<Vec<SocketAddr>> {
+        // req: TOR-06
+        if name.ends_with(".onion") {
+            return Err(io::ErrorKind::Unsupported.into());
+        }
         // req: TOR-02
         let lease = self.lease(Ends::Resolver).ok_or(io::ErrorKind::Unsupported)?;
         // It cannot be stopped, and goes on asking: Safety is on when it has ended.

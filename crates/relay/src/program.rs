@@ -22,6 +22,7 @@ use crate::store::sqlite::SqliteBackend;
 
 mod certificate;
 mod onion;
+mod unused;
 
 use certificate::{Hangup, Place, keep_fresh};
 
@@ -131,6 +132,9 @@ pub fn run(
     if port.is_none() && options.tls_cert.is_some() {
         return Err("say where to --listen with TLS: the onion service needs none".into());
     }
+    for warning in unused::warnings(options) {
+        tracing::warn!("{warning}");
+    }
     let _lock = DirLock::acquire(folder)?;
     let tls = match (&options.tls_cert, &options.tls_key) {
         (Some(certificate), Some(key)) => {
@@ -169,7 +173,9 @@ pub fn run(
         config.bounds.sync_streams = options.connections.saturating_mul(SYNC_STREAMS);
         config.bounds.sync_streams_per_source =
             options.connections_per_source.saturating_mul(SYNC_STREAMS);
-        config.bounds.shared_sources.clone_from(&options.shared_source);
+        // Peers are compared in canonical form, so `::ffff:192.0.2.1` would never match.
+        config.bounds.shared_sources =
+            options.shared_source.iter().map(IpAddr::to_canonical).collect();
         let environment = Environment { clock, entropy: SharedEntropy::new(OsEntropy) };
         let stop = stop_signal()?;
         if let Some((tls, place, files)) = tls {

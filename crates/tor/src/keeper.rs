@@ -272,7 +272,8 @@ impl Keeper {
     /// Finds or starts a Tor, in the order of spec/tor.md, section 5.1, and sees to it for as
     /// long as it is there.
     async fn try_once(&mut self, private: &mut Option<Private>) -> Try {
-        if let Some(said) = self.options.mistake.clone() {
+        // req: TOR-64
+        if let Some(said) = self.options.conflict(&self.system) {
             return Try::None(Missing::Settings { said });
         }
         if let (Some(named), None) = (self.options.socks.clone(), &self.options.kept) {
@@ -292,8 +293,8 @@ impl Keeper {
             private.end().await;
         }
         // Who wants bridges, or a service that is kept, wants no Tor without.
-        if self.options.bridges.is_empty() && self.options.kept.is_none() || !self.system.may_start
-        {
+        let needs_private = self.options.entry_setting().is_some() || self.options.kept.is_some();
+        if !needs_private || !self.system.may_start {
             for socks in self.system.socks.clone() {
                 if self.running(&socks).await.is_ok() {
                     return Try::Was;

@@ -13,6 +13,7 @@
 #![deny(missing_docs)]
 
 pub mod check;
+mod conflict;
 mod control;
 #[cfg(fuzzing)]
 pub mod fuzzing;

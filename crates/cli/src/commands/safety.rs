@@ -10,6 +10,7 @@ use tortalk_client::words::safety::{self as words, Stand, stand};
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Safety, WayTo};
 
+use super::setting_issues::SettingIssues;
 use crate::args;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
@@ -43,8 +44,11 @@ pub(crate) async fn safety(
             Ok((ask(session, request.clone()).await?, session.is_running()))
         })
         .await?;
+    let issues = SettingIssues::find(context, Some(&safety));
     if out.is_json() {
-        return out.object(&object(&safety, running));
+        let mut line = object(&safety, running);
+        issues.add_to(&mut line);
+        return out.object(&line);
     }
     match request {
         Request::NewCircuits if stand(&safety) == Stand::On => {
@@ -52,7 +56,7 @@ pub(crate) async fn safety(
         }
         Request::NewCircuits => out.line("Nothing goes through Tor now, so there is no other way"),
         Request::Trust { interface, yes } => out.line(&trusted(&interface, yes)),
-        _ => show(out, &safety, running),
+        _ => show(out, &safety, running).and_then(|()| issues.show(out)),
     }
 }
 
@@ -101,7 +105,8 @@ async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failu
             return out.line(&format!("Safety is {}", words::headline(&safety)));
         }
         let word = if on { "on" } else { "off" };
-        out.line(&format!("Safety is {word} from the next start of torTalk on: `tortalk run`"))
+        out.line(&format!("Safety is {word} from the next start of torTalk on: `tortalk run`"))?;
+        if on { SettingIssues::find(context, None).show(out) } else { Ok(()) }
     };
     context.with_node(Reach::Profile, work).await
 }

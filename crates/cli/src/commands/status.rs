@@ -7,6 +7,7 @@ use tortalk_node::control::protocol::{Request, Response};
 
 use super::relays::stands;
 use super::safety::style as style_of;
+use super::setting_issues::SettingIssues;
 use crate::context::Context;
 use crate::exit::Failure;
 use crate::output::Style;
@@ -21,12 +22,14 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         .await?;
     let Response::Status(status) = status else { return Err(Failure::strange_answer()) };
     let out = context.out;
+    let issues = SettingIssues::find(context, safety.as_ref());
     if out.is_json() {
         let mut line = serde_json::to_value(&status).unwrap_or_default();
         line["running"] = json!(running);
         if let Some(safety) = &safety {
             line["safety"] = serde_json::to_value(safety).unwrap_or_default();
         }
+        issues.add_to(&mut line);
         if !running {
             // These are of the node that answered and is gone already.
             for field in ["pid", "instance", "started_at", "port"] {
@@ -81,5 +84,6 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     if let Some(failed) = &status.store_failed {
         lines.insert(0, ("disk", out.paint(Style::Bad, &text::one_line(failed))));
     }
-    lines.iter().try_for_each(|(what, value)| out.line(&format!("{what:<11} {value}")))
+    lines.iter().try_for_each(|(what, value)| out.line(&format!("{what:<11} {value}")))?;
+    issues.show(out)
 }

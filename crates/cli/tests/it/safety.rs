@@ -2,6 +2,8 @@
 
 mod node;
 mod real;
+mod settings;
+mod switching;
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _};

@@ -39,6 +39,8 @@ pub(super) struct Running {
     pub(super) diagnosis: Option<Diagnosis>,
     /// Likewise.
     pub(super) safety: Option<Safety>,
+    /// The settings file differs from the settings in use.
+    pub(super) needs_restart: bool,
 }
 
 pub(super) async fn look(dir: &Path, found: &mut Findings) -> Found {
@@ -116,7 +118,10 @@ async fn ask(session: &Session) -> Result<Running, SessionError> {
         Err(error) => return Err(error),
     };
     let safety = session.safety().await?;
-    Ok(Running { status: *status, diagnosis, safety })
+    // A file with an error is reported separately, and older nodes do not know the request.
+    let settings = session.request(Request::Settings).await;
+    let needs_restart = matches!(settings, Ok(Response::Settings(line)) if line.restart);
+    Ok(Running { status: *status, diagnosis, safety, needs_restart })
 }
 
 fn tell_of(running: &Running, found: &mut Findings) {

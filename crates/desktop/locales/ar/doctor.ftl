@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     Tor غير موجود على هذا الحاسوب
     ثبّته: { $command }
+doctor-setting-unusable =
+    يتعذر استخدام أحد الإعدادات
+    { $error }
+doctor-setting-unused =
+    أحد الإعدادات بلا تأثير
+    { $error }
+doctor-settings-restart =
+    الإعدادات المعدّلة لم تُطبَّق بعد
+    أعد تشغيل torTalk لتطبيقها.
 doctor-settings-wrong =
     في ملف الإعدادات خطأ
     { $error }

@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     Tor ist nicht auf diesem Computer
     Installier es: { $command }
+doctor-setting-unusable =
+    Eine Einstellung kann nicht verwendet werden
+    { $error }
+doctor-setting-unused =
+    Eine Einstellung hat keine Wirkung
+    { $error }
+doctor-settings-restart =
+    Geänderte Einstellungen gelten noch nicht
+    Starte torTalk neu, um sie anzuwenden.
 doctor-settings-wrong =
     In der Datei mit den Einstellungen ist ein Fehler
     { $error }

@@ -176,6 +176,15 @@ doctor-local-relay =
 doctor-tor-missing =
     Tor is not on this computer
     Install it: { $command }
+doctor-setting-unusable =
+    A setting cannot be used
+    { $error }
+doctor-setting-unused =
+    A setting has no effect
+    { $error }
+doctor-settings-restart =
+    Changed settings are not in use yet
+    Restart torTalk to apply them.
 doctor-settings-wrong =
     There is a mistake in the file with the settings
     { $error }

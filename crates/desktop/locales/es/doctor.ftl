@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     Tor no está en este equipo
     Instálalo: { $command }
+doctor-setting-unusable =
+    No se puede usar un ajuste
+    { $error }
+doctor-setting-unused =
+    Un ajuste no tiene efecto
+    { $error }
+doctor-settings-restart =
+    Los ajustes modificados aún no se aplican
+    Reinicia torTalk para aplicarlos.
 doctor-settings-wrong =
     Hay un error en el archivo de los ajustes
     { $error }

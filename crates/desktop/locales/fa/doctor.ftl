@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     Tor روی این رایانه نیست
     نصبش کنید: { $command }
+doctor-setting-unusable =
+    یکی از تنظیمات قابل استفاده نیست
+    { $error }
+doctor-setting-unused =
+    یکی از تنظیمات اثری ندارد
+    { $error }
+doctor-settings-restart =
+    تنظیمات تغییریافته هنوز اعمال نشده‌اند
+    برای اعمال آن‌ها torTalk را دوباره راه‌اندازی کنید.
 doctor-settings-wrong =
     در فایل تنظیمات اشتباهی هست
     { $error }

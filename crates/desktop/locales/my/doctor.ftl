@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     ဒီကွန်ပျူတာတွင် Tor မရှိပါ
     ထည့်သွင်းပါ- { $command }
+doctor-setting-unusable =
+    ဆက်တင်တစ်ခုကို အသုံးပြု၍မရပါ
+    { $error }
+doctor-setting-unused =
+    ဆက်တင်တစ်ခုသည် သက်ရောက်မှုမရှိပါ
+    { $error }
+doctor-settings-restart =
+    ပြောင်းထားသော ဆက်တင်များ အသက်မဝင်သေးပါ
+    အသက်ဝင်စေရန် torTalk ကို ပြန်စတင်ပါ။
 doctor-settings-wrong =
     ဆက်တင်ဖိုင်တွင် အမှားရှိသည်
     { $error }

@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     На этом компьютере нет Tor
     Установите его: { $command }
+doctor-setting-unusable =
+    Одну из настроек нельзя использовать
+    { $error }
+doctor-setting-unused =
+    Одна из настроек не действует
+    { $error }
+doctor-settings-restart =
+    Изменённые настройки ещё не применены
+    Перезапустите torTalk, чтобы применить их.
 doctor-settings-wrong =
     В файле настроек есть ошибка
     { $error }

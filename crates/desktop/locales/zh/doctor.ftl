@@ -172,6 +172,15 @@ doctor-local-relay =
 doctor-tor-missing =
     这台电脑上没有 Tor
     请安装：{ $command }
+doctor-setting-unusable =
+    有一项设置无法使用
+    { $error }
+doctor-setting-unused =
+    有一项设置不起作用
+    { $error }
+doctor-settings-restart =
+    更改的设置尚未生效
+    请重启 torTalk 使其生效。
 doctor-settings-wrong =
     设置文件里有错误
     { $error }

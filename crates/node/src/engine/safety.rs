@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use tortalk_mesh::{Read as _, Way as LinkWay};
-use tortalk_settings::{Change, Value};
+use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 use tortalk_tor::PortAddress;
 use tortalk_tor::service::ServiceState;
@@ -45,6 +45,10 @@ impl Engine {
 
     /// Switches it, and has it so at the next start.
     pub(super) fn set_safety(&mut self, on: bool) -> Result<Response, QueryError> {
+        // An unreadable file is reported below, when it cannot be written either.
+        if on && let Ok(settings) = Settings::load(&self.settings_file()) {
+            self.apply_tor_settings(&settings);
+        }
         let change = Change::Set {
             section: "server".to_owned(),
             key: "safety_mode".to_owned(),

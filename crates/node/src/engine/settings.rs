@@ -1,13 +1,16 @@
 //! What `settings.toml` says, and changing it.
 //!
-//! Name, visibility, receipts, carrying, relays and Safety hold at once. All else holds from
-//! the next start on: sockets and discovery are built with it.
+//! Name, visibility, receipts, carrying, relays and Safety hold at once, and so does the choice
+//! of Tor while none is in use. All else holds from the next start on: sockets and discovery are
+//! built with it.
 
 use std::path::PathBuf;
 
 use serde_json::Value as Json;
 use tortalk_mesh::{Command, Visibility};
-use tortalk_settings::{Change, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Value};
+use tortalk_settings::{
+    Change, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
+};
 use tortalk_tor::check_bridge;
 
 use super::Engine;
@@ -18,6 +21,7 @@ use crate::control::protocol::{
 };
 use crate::discovery::interfaces;
 use crate::relays::check_onions;
+use crate::tor_settings::tor_options;
 
 /// What a change of the settings is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -124,6 +128,7 @@ impl Engine {
         let change = change_of(request).map_err(QueryError::Refused)?;
         let settings = change.write(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
+        self.apply_tor_settings(&settings);
         match Matter::of(&change) {
             Matter::Relays => {
                 self.change_own_relays(&settings);
@@ -134,6 +139,28 @@ impl Engine {
             _ => {}
         }
         Ok(self.settings_line(&settings))
+    }
+
+    /// Passes changed Tor settings on. Without this, bridges that were added after the start
+    /// would be missing from the Tor that Safety starts.
+    // req: TOR-64
+    pub(super) fn apply_tor_settings(&mut self, settings: &Settings) {
+        let Some(links) = &self.around.links else { return };
+        // `listen` is read only at the start.
+        let tor = Tor { listen: self.in_force.tor.listen.clone(), ..settings.tor.clone() };
+        let socks = &settings.server.tor_socks;
+        let is_changed = tor != self.in_force.tor || *socks != self.in_force.server.tor_socks;
+        // A change that could not be applied yet may have been reverted since.
+        if !is_changed && !self.tor_change_pending {
+            return;
+        }
+        let _runtime = self.around.runtime.enter();
+        let applied = links.outlet().configure_tor(tor_options(settings, self.profile.dir()));
+        self.tor_change_pending = is_changed && !applied;
+        if applied {
+            self.in_force.tor = tor;
+            self.in_force.server.tor_socks.clone_from(socks);
+        }
     }
 
     /// Others see this node so from now on.

@@ -1,5 +1,6 @@
 //! What a node knows of who is around: discovery and the peers of the settings.
 
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -144,12 +145,17 @@ pub(super) async fn name_peers(
     if peers.is_empty() {
         return;
     }
+    let mut reported = BTreeSet::new();
     loop {
         for peer in &peers {
             let addresses = tokio::select! {
                 addresses = addresses_of(peer, &links) => addresses,
                 () = links.stopping() => return,
             };
+            // req: TOR-65
+            if addresses.is_empty() && reported.insert(peer) {
+                tracing::warn!("{peer} in `peers` has no usable address now and is not dialled");
+            }
             for address in addresses {
                 let input = EngineInput::Mesh(Input::Named { address });
                 if to_engine.send(input).await.is_err() {

@@ -115,6 +115,13 @@ async fn with_safety_on_no_name_is_asked_for() {
 
 // req: TOR-06
 #[tokio::test]
+async fn an_onion_name_is_never_resolved() {
+    let refused = outlet(false).look_up("peer.onion".to_owned(), 1).await.unwrap_err();
+    assert_eq!(refused.kind(), io::ErrorKind::Unsupported);
+}
+
+// req: TOR-06
+#[tokio::test]
 async fn an_onion_service_is_no_way_out_while_tor_is_not_wanted() {
     let outlet = outlet(false);
     let onion = Authority::new(RelayHost::Onion([1; 32]), 80).expect("an authority");

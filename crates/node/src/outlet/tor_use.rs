@@ -61,7 +61,7 @@ impl Outlet {
         let mut old = None;
         self.tor.send_if_modified(|tor| {
             if wanted && tor.is_none() {
-                *tor = Some(Tor::start(Options { near: self.near(), ..self.options.clone() }));
+                *tor = Some(self.start_tor());
                 return true;
             }
             if !wanted {
@@ -72,6 +72,30 @@ impl Outlet {
         if let Some(old) = old {
             tokio::spawn(async move { old.stop().await });
         }
+    }
+
+    /// Sets the options for the next Tor, and retries with them if no Tor could be had so far.
+    /// Returns `false` if a Tor that was started with the old options stays in use.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime.
+    pub(crate) fn configure_tor(&self, options: Options) -> bool {
+        self.options.send_replace(options);
+        let mut applied = true;
+        self.tor.send_if_modified(|tor| {
+            let Some(tor) = tor else { return false };
+            applied = matches!(*tor.state().borrow(), State::Missing(_));
+            if applied {
+                let old = core::mem::replace(tor, self.start_tor());
+                tokio::spawn(async move { old.stop().await });
+            }
+            applied
+        });
+        applied
+    }
+
+    fn start_tor(&self) -> Tor {
+        Tor::start(Options { near: self.near(), ..self.options.borrow().clone() })
     }
 
     /// Where a Tor may be that the settings name.

@@ -178,7 +178,7 @@ fn is_onion(at: &HostPort) -> bool {
 }
 
 /// Where a relay of the settings is; `None` for what no card could name.
-fn authority(at: &HostPort) -> Option<Authority> {
+pub(crate) fn authority(at: &HostPort) -> Option<Authority> {
     let host = if is_onion(at) {
         RelayHost::Onion(onion_name::to_key(&at.host)?)
     } else {

@@ -15,7 +15,7 @@ use crate::service::Relay;
 
 /// In the relay's folder: the service's key, Tor's own files, and the sockets between it and
 /// the relay.
-const FOLDER: &str = "tor";
+pub(super) const FOLDER: &str = "tor";
 /// The port that clients name. Tor keeps streams to it on circuits that are meant to last.
 const PORT: u16 = 8443;
 

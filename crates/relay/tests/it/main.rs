@@ -18,3 +18,4 @@ mod support;
 mod sync;
 mod tls;
 mod tor;
+mod unused;

@@ -21,7 +21,7 @@ const CONTROL: &str = "control";
 const CONTROL_PORT: &str = "control-port";
 const COOKIE: &str = "control_auth_cookie";
 /// What people who know Tor add to its configuration.
-const MORE: &str = "torrc.more";
+pub(crate) const MORE: &str = "torrc.more";
 
 /// What Tor's ports are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

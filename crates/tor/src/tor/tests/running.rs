@@ -183,6 +183,40 @@ async fn what_the_settings_name_is_on_this_machine_or_trusted() {
     until(&tor, |state| matches!(state, State::Missing(Missing::NotTor { .. }))).await;
 }
 
+// req: TOR-64
+#[tokio::test]
+async fn no_running_tor_is_used_in_place_of_one_with_bridges_or_a_proxy() {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
+    listener.set_nonblocking(true).expect("a socket");
+    let address = listener.local_addr().expect("it is bound");
+    let named = Some(PortAddress::Tcp(address));
+    for (bridges, torrc, setting) in [
+        (vec!["127.0.0.1:1".to_owned()], "", "`bridges`"),
+        (Vec::new(), "UseBridges 1\nBridge 127.0.0.1:1\n", "`UseBridges`"),
+        (Vec::new(), "socks5proxy 127.0.0.1:1\n", "`socks5proxy`"),
+    ] {
+        let place = Place::with(torrc);
+        for (socks, may_start, cause) in [
+            (named.clone(), true, Some("`tor_socks`")),
+            (None, false, Some("TOR_SKIP_LAUNCH")),
+            (None, true, None),
+        ] {
+            let options = Options { socks, bridges: bridges.clone(), ..place.options() };
+            let system = System { may_start, ..machine(&[address], &[]) };
+            let tor = Tor::start_with(options, system, Times::USUAL);
+            match (until(&tor, |state| *state != State::Looking).await, cause) {
+                (State::Missing(Missing::Settings { said }), Some(cause)) => {
+                    assert!(said.starts_with(setting) && said.contains(cause), "{said}");
+                }
+                (State::Missing(Missing::NotInstalled), None) => {}
+                other => panic!("{setting}: {other:?}"),
+            }
+            let accepted = listener.accept().map(drop).map_err(|error| error.kind());
+            assert_eq!(accepted, Err(std::io::ErrorKind::WouldBlock), "{setting}, {cause:?}");
+        }
+    }
+}
+
 // req: TOR-27
 #[tokio::test]
 #[ignore = "slow: a Tor network"]

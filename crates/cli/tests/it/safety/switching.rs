@@ -1,0 +1,54 @@
+//! Switching Safety on in a running node when that takes no network away from it.
+
+use std::fs;
+
+use serde_json::json;
+
+use crate::common::{Home, Running};
+use crate::doctor::lan::{Host, Lan};
+
+/// Runs `before` and then `safety on` beside a node on `host`, twice, and expects Safety to be on
+/// each time. The host has no Tor, which does not delay the switch.
+fn turns_on(host: &Host, before: &[&str]) {
+    let home = Home::new();
+    let profile = home.profile("p");
+    fs::write(profile.dir.join("settings.toml"), "").unwrap();
+    let mut command = profile.command(&["run", "--json"]);
+    command.env("TOR_BINARY", home.path().join("no tor"));
+    let mut node = Running::start(host.command(&command));
+    for _ in 0..2 {
+        host.run(&profile, before).ok();
+        let outcome = host.run(&profile, &["safety", "on", "--wait", "20"]);
+        let expected = "tortalk: Safety is on, and nothing leaves this";
+        assert!(outcome.stderr.starts_with(expected), "{outcome:?}");
+        let safety = node.ask(json!({"do": "safety"}));
+        assert_eq!([&safety["ok"]["on"], &safety["ok"]["switching"]], [true, false]);
+        host.run(&profile, &["safety", "off"]).ok();
+    }
+    assert_eq!(node.stop(), Some(0));
+}
+
+// req: TOR-08
+#[test]
+fn it_turns_on_in_a_trusted_network() {
+    let Some(lan) = Lan::new("Safety in a trusted network") else { return };
+    turns_on(&lan.host(1), &["safety", "trust", "lan0"]);
+}
+
+#[test]
+fn it_turns_on_offline() {
+    let Some(lan) = Lan::new("Safety offline") else { return };
+    let host = lan.host(1);
+    host.unplug();
+    turns_on(&host, &["safety"]);
+}
+
+#[test]
+fn it_turns_on_with_only_a_tunnel() {
+    let Some(lan) = Lan::new("Safety with only a tunnel") else { return };
+    let host = lan.host(1);
+    host.unplug();
+    // Tunnels are recognised by their names.
+    host.shell("ip link set lan0 name wg0; ip addr add 10.77.0.1/24 dev wg0; ip link set wg0 up");
+    turns_on(&host, &["safety"]);
+}

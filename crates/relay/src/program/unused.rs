@@ -1,0 +1,56 @@
+//! Options that have no effect. They are logged at start and are not errors, because released
+//! versions accepted them.
+
+use std::env;
+
+use clap::{Args as _, Command};
+use tortalk_keys::relay::RelayHost;
+
+use super::{Run, onion};
+
+const VARIABLE_PREFIX: &str = "TORTALK_RELAY_";
+
+/// One line for each option of `run` that has no effect.
+// req: TOR-65
+pub(super) fn warnings(options: &Run) -> Vec<String> {
+    let mut lines = unknown_variables();
+    let mut warn_if = |applies: bool, line: &str| lines.extend(applies.then(|| line.to_owned()));
+    let onion_only = options.onion && options.listen.is_none();
+    warn_if(
+        onion_only && !options.shared_source.is_empty(),
+        "--shared-source has no effect with --onion unless --listen is given",
+    );
+    let has_name = options.authority.iter().any(|at| matches!(at.host(), RelayHost::Name(_)));
+    warn_if(
+        onion_only && has_name,
+        "--authority names a host, but with --onion no port is opened unless --listen is given",
+    );
+    warn_if(
+        options.mailbox_mib > options.total_mib,
+        "--mailbox-mib is larger than --total-mib, which limits each mailbox too",
+    );
+    warn_if(
+        options.connections_per_source > options.connections,
+        "--connections-per-source is larger than --connections, which limits each source too",
+    );
+    let folder = options.folder.data.join(onion::FOLDER);
+    warn_if(
+        !options.onion
+            && !tortalk_tor::Options { folder, ..Default::default() }.extra_options().is_empty(),
+        "tor/torrc.more has no effect without --onion",
+    );
+    lines
+}
+
+/// Unlike a misspelt flag, a misspelt environment variable is invisible to the argument parser.
+fn unknown_variables() -> Vec<String> {
+    let command = Run::augment_args(Command::new("run"));
+    let is_known = |name: &str| {
+        command.get_arguments().any(|argument| argument.get_env() == Some(name.as_ref()))
+    };
+    env::vars_os()
+        .filter_map(|(name, _)| name.into_string().ok())
+        .filter(|name| name.starts_with(VARIABLE_PREFIX) && !is_known(name))
+        .map(|name| format!("{name} is not a known variable: see `tortalk-relay run --help`"))
+        .collect()
+}
