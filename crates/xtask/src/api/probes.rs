@@ -44,7 +44,7 @@ impl Probes {
     pub(super) fn of(surface: &Surface) -> Self {
         let mut probes = Self::default();
         for library in &surface.libraries {
-            let syntax = Syntax { surface, library, this: "Self", elided: "'_" };
+            let syntax = Syntax { surface, library, this: "Self", elided: "'_", predicates: &[] };
             let mut generator = Generator { syntax, probes: &mut probes, impls: BTreeSet::new() };
             for (path, id) in &library.exports {
                 generator.item(path, library.item(id));
@@ -234,7 +234,8 @@ fn call(syntax: Syntax<'_>, outer: &Generics, target: &str, function: &Value) ->
         _ => ("", ""),
     };
     Some(format!(
-        "{qualifier} fn probe{}({parameters}) -> {output} {} {{ {target}::<{}>({arguments}){suffix} }}",
+        "{qualifier} fn probe{}({parameters}) -> {output} {} \
+         {{ {target}::<{}>({arguments}){suffix} }}",
         generics.declaration(),
         generics.where_clause(),
         own.names.join(", "),

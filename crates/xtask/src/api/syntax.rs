@@ -14,6 +14,8 @@ pub(super) struct Syntax<'a> {
     pub(super) this: &'a str,
     /// The replacement for an elided lifetime.
     pub(super) elided: &'a str,
+    /// The `where` predicates that are being printed.
+    pub(super) predicates: &'a [Value],
 }
 
 /// Generic parameters and `where` predicates.
@@ -91,7 +93,11 @@ impl Syntax<'_> {
                 let (owner, name) = (self.ty(&path["self_type"])?, text(&path["name"]));
                 let arguments = self.arguments(&path["args"], &[])?;
                 // rustdoc leaves the path empty where the source has the short form `T::Name`.
-                if text(&path["trait"]["path"]).is_empty() && !owner.contains("::") {
+                let is_short = text(&path["trait"]["path"]).is_empty();
+                if let Some(bound) = self.bound_of(path).filter(|_| is_short) {
+                    // The short form can become ambiguous next to the bounds of a method.
+                    format!("<{owner} as {}>::{name}{arguments}", self.path(&bound, &[])?)
+                } else if is_short && !owner.contains("::") {
                     format!("{owner}::{name}{arguments}")
                 } else {
                     format!("<{owner} as {}>::{name}{arguments}", self.path(&path["trait"], &[])?)
@@ -145,10 +151,11 @@ impl Syntax<'_> {
                 }
             }
         }
-        for predicate in list(&generics["where_predicates"]) {
+        let scoped = Syntax { predicates: list(&generics["where_predicates"]), ..self };
+        for predicate in scoped.predicates {
             all.predicates.push(match variant(predicate) {
                 ("bound_predicate", bound) => {
-                    let (ty, bounds) = (self.ty(&bound["type"])?, self.bounds(&bound["bounds"])?);
+                    let (ty, bounds) = (scoped.ty(&bound["type"])?, self.bounds(&bound["bounds"])?);
                     format!("{}{ty}: {bounds}", binder(&bound["generic_params"]))
                 }
                 (_, bound) => {
@@ -159,6 +166,21 @@ impl Syntax<'_> {
             });
         }
         Some(all)
+    }
+
+    /// The trait of a qualified path with its arguments, as a predicate on the same type has it.
+    fn bound_of(self, path: &Value) -> Option<Value> {
+        let predicates = self.predicates.iter().map(|predicate| &predicate["bound_predicate"]);
+        let mut found = predicates
+            .filter(|predicate| predicate["type"] == path["self_type"])
+            .flat_map(|predicate| list(&predicate["bounds"]))
+            .map(|bound| &bound["trait_bound"]["trait"])
+            .find(|bound| bound["id"] == path["trait"]["id"])?
+            .clone();
+        if let Some(constraints) = found.pointer_mut("/args/angle_bracketed/constraints") {
+            constraints.take();
+        }
+        Some(found)
     }
 
     fn trait_bound(self, bound: &Value) -> Option<String> {

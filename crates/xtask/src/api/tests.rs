@@ -25,7 +25,8 @@ const CHANGES: &[(&str, &str, &str)] = &[
         "Open (implementation)",
     ),
     (
-        "pub struct S; impl S { pub fn get(&self, _: &u8) -> &str { \"\" } pub async fn run(self) {} }",
+        "pub struct S; impl S { pub fn get(&self, _: &u8) -> &str { \"\" } \
+         pub async fn run(self) {} }",
         "pub struct S; impl S { pub fn get(&self, _: &u8) -> &str { \"\" } pub fn run(self) {} }",
         "S::run",
     ),
