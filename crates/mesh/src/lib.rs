@@ -39,6 +39,7 @@
 mod budget;
 mod carrying;
 mod clocks;
+mod compat;
 pub mod delivery;
 mod incoming;
 pub mod input;
@@ -57,6 +58,8 @@ mod step;
 mod verdict;
 pub mod write;
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use compat::{chains, relaying, requests};
 pub use delivery::DeliveryState;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Visibility, Way};
 pub use keyring::{Keyring, Published, RetiredMailbox, SealingKey};

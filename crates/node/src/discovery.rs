@@ -25,6 +25,9 @@ use interfaces::{InterfaceChoice, Usable};
 use mdns::Mdns;
 use networks::Networks;
 
+#[allow(deprecated, reason = "the re-export of a deprecated alias")]
+pub use crate::compat::BeaconUse;
+
 pub mod beacon;
 mod follow;
 mod group;

@@ -24,6 +24,7 @@
 
 pub mod audit;
 mod clock;
+mod compat;
 pub mod control;
 pub mod discovery;
 mod engine;

@@ -23,7 +23,7 @@ const CRATES: &[Layers] = &[
     Layers {
         folder: "crates/mesh/src/",
         parts: &["people", "links", "relays", "carrying", "messages", "relations", "incoming"],
-        joining: &["lib", "mesh"],
+        joining: &["lib", "mesh", "compat"],
         shared: Some("Mesh"),
     },
     Layers {
