@@ -85,6 +85,11 @@ impl FrameDecoder {
         result
     }
 
+    /// Returns `true` if no frame has been received in part.
+    pub fn is_between_frames(&self) -> bool {
+        self.partial.is_empty() && self.skip == 0
+    }
+
     fn advance(&mut self, input: &mut &[u8]) -> Result<Option<Frame>, FrameError> {
         loop {
             let skipped = self.skip.min(input.len());

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use tortalk_model::MonoMillis;
 
 use super::config::Rate;
-use super::origin::{Origin, Source, onion_part};
+// Released versions exported `Source` from this module.
+pub use super::origin::Source;
+use super::origin::{Origin, onion_part};
 
 /// Addresses that are told apart at a time.
 const SOURCES_MAX: usize = 4_096;
