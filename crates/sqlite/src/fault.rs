@@ -118,13 +118,14 @@ impl StoreFault {
 fn has_room(database: &Path) -> bool {
     const BYTES: usize = 64 * 1024;
     let mut name = database.as_os_str().to_owned();
-    name.push(".room");
-    let written = File::create(&name).and_then(|mut file| {
-        file.write_all(&[0; BYTES])?;
-        file.sync_data()
+    name.push(format!(".room-{}", std::process::id()));
+    // An existing file is not ours, so it is neither overwritten nor removed.
+    let written = File::create_new(&name).and_then(|mut file| {
+        let written = file.write_all(&[0; BYTES]).and_then(|()| file.sync_data());
+        drop(file);
+        let _gone = fs::remove_file(&name);
+        written
     });
-    // What stays is as long as nothing, and is written over.
-    let _gone = fs::remove_file(&name);
     !written.is_err_and(|error| StoreFault::of_io(&error) == StoreFault::Full)
 }
 

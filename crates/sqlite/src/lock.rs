@@ -1,7 +1,7 @@
 //! One process per folder.
 
 use std::fs::{File, OpenOptions, TryLockError};
-use std::io::{self, Read as _, Write as _};
+use std::io::{self, Read as _, Seek as _, Write as _};
 use std::path::{Path, PathBuf};
 
 use crate::StoreFault;
@@ -18,6 +18,8 @@ pub const LOCK_FILE: &str = "lock";
 #[must_use = "the lock is released when this value is dropped"]
 pub struct DirLock {
     file: File,
+    /// False if the file holds something other than a process id; it is then never written.
+    is_ours: bool,
 }
 
 /// Why a folder could not be locked.
@@ -79,19 +81,29 @@ impl DirLock {
             Err(TryLockError::Error(error)) => return Err(fault(error)),
         }
         // The id is information for others. A full disk must not forbid reading.
-        if file.set_len(0).is_ok() {
+        let is_ours = holds_only_a_pid(&mut file);
+        if is_ours && file.set_len(0).and_then(|()| file.rewind()).is_ok() {
             let _unwritten = write!(file, "{}", std::process::id());
         }
-        Ok(Self { file })
+        Ok(Self { file, is_ours })
     }
 }
 
 impl Drop for DirLock {
     fn drop(&mut self) {
-        let _stale = self.file.set_len(0);
+        if self.is_ours {
+            let _stale = self.file.set_len(0);
+        }
         // Closing it would not do while a process that is just being started has a copy.
         let _released_when_closed = self.file.unlock();
     }
+}
+
+/// True for an empty file too. A crash can leave zero bytes in place of the digits.
+fn holds_only_a_pid(file: &mut File) -> bool {
+    let mut bytes = Vec::new();
+    file.take(16).read_to_end(&mut bytes).is_ok_and(|length| length < 16)
+        && bytes.iter().all(|byte| matches!(byte, b'0'..=b'9' | b'\n' | 0))
 }
 
 fn read_pid(file: &mut File) -> Option<u32> {

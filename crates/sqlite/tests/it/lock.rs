@@ -65,6 +65,17 @@ fn an_unreadable_holder_is_another_process() {
 }
 
 #[test]
+fn a_file_with_other_content_is_locked_but_not_overwritten() {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().join(LOCK_FILE);
+    std::fs::write(&path, "a letter").unwrap();
+    let lock = DirLock::acquire(dir.path()).unwrap();
+    assert!(matches!(DirLock::acquire(dir.path()), Err(LockError::InUse { pid: None, .. })));
+    drop(lock);
+    assert_eq!(std::fs::read(&path).unwrap(), b"a letter");
+}
+
+#[test]
 fn a_missing_folder_is_named() {
     let dir = tempfile::tempdir().unwrap().path().join("none");
     assert_eq!(DirLock::acquire(&dir).unwrap_err(), LockError::NoFolder { dir });
