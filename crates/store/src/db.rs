@@ -194,7 +194,7 @@ impl Db {
         people.identities.insert(number, identity);
     }
 
-    fn person_tag(&self, identity: &IdentityKey) -> [u8; 16] {
+    pub(crate) fn person_tag(&self, identity: &IdentityKey) -> [u8; 16] {
         self.key.tag("store/person", identity.as_bytes())
     }
 }

@@ -189,7 +189,7 @@ impl Store {
         {
             return Ok(last.id);
         }
-        let tag = self.db.key.tag("store/proof", bytes);
+        let tag = self.db.proof_tag(bytes);
         let known = self.db.row("SELECT id FROM proof WHERE tag = ?1", [tag], |row| row.get(0))?;
         let id = match known {
             Some(id) => id,
@@ -253,13 +253,17 @@ impl Db {
         Ok(bytes)
     }
 
-    fn evidence_tag(&self, message_id: &MessageId, evidence: &Evidence) -> [u8; 16] {
+    pub(crate) fn proof_tag(&self, bytes: &[u8]) -> [u8; 16] {
+        self.key.tag("store/proof", bytes)
+    }
+
+    pub(crate) fn evidence_tag(&self, message_id: &MessageId, evidence: &Evidence) -> [u8; 16] {
         self.key.tag("store/evidence", &rows::evidence_sameness(message_id, evidence))
     }
 }
 
 /// `proof` counts only where there is one: rows that never had the column stay as they were.
-fn evidence_place(id: i64, message: i64, tag: &[u8; 16], proof: Option<i64>) -> Place {
+pub(crate) fn evidence_place(id: i64, message: i64, tag: &[u8; 16], proof: Option<i64>) -> Place {
     let place = Place::new(Table::Evidence, id).number(message).bytes(tag);
     match proof {
         Some(proof) => place.number(proof),

@@ -11,7 +11,7 @@
 //! one receipt was for, their sizes, in which order messages stand, when tries are due and
 //! what expires when.
 //! Names, identities, texts, cards and envelopes are sealed, each bound to its row.
-//! The migrations say for every column in clear why it is.
+//! Message and envelope ids are in clear. `docs/history-at-rest.md` lists every column.
 //!
 //! - [`vault`]: the profile's key; the folder's other files are sealed with it too
 //! - `schema`, `cell`, `rows`: the tables, what binds a sealed value to its row,
@@ -20,6 +20,7 @@
 //! - `evidence`: what is known about the way of messages, each proof once
 //! - `history`, `search`: the side towards the person
 //! - `order`, `places`: where a message stands in its conversation
+//! - `rekey`: a copy of the database under another key
 //! - `repair`: a new database of what can be read of a damaged one
 //!
 //! This crate never reads a clock, never draws randomness of its own, never says
@@ -39,6 +40,7 @@ mod messages;
 mod order;
 mod places;
 mod reads;
+mod rekey;
 mod repair;
 mod rows;
 mod schema;

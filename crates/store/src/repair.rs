@@ -17,7 +17,7 @@ use crate::messages::{Direction, MessageRow, message_columns};
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, STORE, Store, meta, meta_place,
+    ADOPTED, BARE, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, STORE, Store, meta, meta_place,
 };
 use crate::vault::ProfileKey;
 
@@ -113,7 +113,7 @@ pub fn salvage(
 impl Store {
     /// Gives the numbers of messages that came, of those that open.
     fn leave_out_what_does_not_open(&mut self) -> Result<Came, StoreError> {
-        for name in [STORE, CARDS, RELAYS, ADOPTED, LIVES, KNOWN_UNTIL, CARD_OWED] {
+        for name in [STORE, CARDS, RELAYS, ADOPTED, LIVES, KNOWN_UNTIL, CARD_OWED, BARE] {
             let sealed = meta(&self.db, name)?;
             let opens = sealed.is_none_or(|sealed| {
                 meta_place(name).open(&self.db.key, &sealed, |_| Ok(())).is_ok()

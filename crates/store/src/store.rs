@@ -320,6 +320,6 @@ pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, Store
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))
 }
 
-pub(crate) fn meta_place(name: &'static str) -> Place {
+pub(crate) fn meta_place(name: &str) -> Place {
     Place::new(Table::Meta, 0).bytes(name.as_bytes())
 }

@@ -1,5 +1,6 @@
 //! The store on real files, against an oracle and against prying eyes.
 
+mod columns;
 mod damage;
 mod handing;
 mod history;

@@ -6,9 +6,11 @@ use proptest::prelude::*;
 use proptest::test_runner::Config;
 use proptest_state_machine::{ReferenceStateMachine, StateMachineTest, prop_state_machine};
 use tortalk_mesh::Write;
+use tortalk_store::Store;
+use tortalk_store::vault::ProfileKey;
 
 use crate::oracle::Oracle;
-use crate::world::World;
+use crate::world::{World, entropy, key};
 use crate::writes::{envelope_step, step};
 
 pub(crate) const PEOPLE: u8 = 3;
@@ -25,6 +27,8 @@ pub(crate) enum Step {
     Commit,
     Rollback,
     Reopen,
+    /// Commits, and copies the database to another key and back.
+    ChangeKey,
 }
 
 /// What the store has to answer inside the open transaction, and what it will
@@ -76,7 +80,7 @@ impl<D: Draw> ReferenceStateMachine for Agrees<D> {
     fn apply(mut expected: Expected, step: &Step) -> Expected {
         match step {
             Step::Write(write) => expected.now.apply(write),
-            Step::Commit => expected.committed = expected.now.clone(),
+            Step::Commit | Step::ChangeKey => expected.committed = expected.now.clone(),
             // What is not committed when the process ends is gone.
             Step::Rollback | Step::Reopen => expected.now = expected.committed.clone(),
         }
@@ -103,6 +107,18 @@ impl<D: Draw> StateMachineTest for Agrees<D> {
             }
             Step::Commit => world.store.commit().expect("a commit"),
             Step::Rollback => world.store.rollback().expect("a rollback"),
+            Step::ChangeKey => {
+                world.store.commit().expect("a commit");
+                let (path, copy) = (world.path(), world.dir.path().join("copy.sqlite"));
+                let other = ProfileKey::from_bytes([1; 32]);
+                world.store.copy_with_key(&copy, other.clone(), &mut |_, _| {}).expect("a copy");
+                world.store = Store::open(&copy, other, entropy()).expect("the new key opens it");
+                expected.now.check(&world.store);
+                std::fs::remove_file(&path).expect("the old database");
+                world.store.copy_with_key(&path, key(), &mut |_, _| {}).expect("a copy");
+                world = world.reopen();
+                std::fs::remove_file(&copy).expect("the first copy");
+            }
             Step::Reopen => {
                 world = world.reopen();
                 // Texts are found before they are in memory, and then.

@@ -27,6 +27,7 @@ pub(crate) fn step() -> impl Strategy<Value = Step> {
         2 => Just(Step::Commit),
         1 => Just(Step::Rollback),
         1 => Just(Step::Reopen),
+        1 => Just(Step::ChangeKey),
     ]
 }
 
@@ -58,6 +59,7 @@ pub(crate) fn envelope_step() -> impl Strategy<Value = Step> {
         1 => Just(Step::Rollback),
         1 => Just(Step::Commit),
         1 => Just(Step::Reopen),
+        1 => Just(Step::ChangeKey),
     ]
 }
 
