@@ -87,8 +87,8 @@ pub(crate) struct Device {
     secrets: Secrets,
     store_id: StoreId,
     path: PathBuf,
-    /// How many sealing keys there were when the profile was copied.
-    keys_copied: Option<usize>,
+    /// The number of sealing keys and the storage key when the profile was copied.
+    keys_copied: Option<(usize, ProfileKey)>,
     /// A copy was put back, and the machine has not heard of it.
     is_copy: bool,
     key: ProfileKey,

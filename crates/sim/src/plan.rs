@@ -258,6 +258,12 @@ pub enum Incident {
         /// Whose.
         device: usize,
     },
+    /// A user changes the passphrase, which re-encrypts the store under a new key. The
+    /// process is off for a second.
+    ChangeStorageKey {
+        /// The user's device.
+        device: usize,
+    },
     /// A relay's clock is set.
     RelayClock {
         /// Which relay.

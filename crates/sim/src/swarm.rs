@@ -23,6 +23,7 @@ pub fn plan(seed: u64) -> Plan {
     drawn.texts(&friends);
     drawn.faults(&friends);
     let Drawn { mut dice, mut incidents, .. } = drawn;
+    incidents.extend(storage_key_changes(seed, count, heal_at));
     incidents.sort_by_key(|(at, _)| *at);
     // Drawn apart, so that a seed's plan is the same but for this.
     if Dice::branch(seed, 7).chance(250) {
@@ -45,6 +46,17 @@ pub fn plan(seed: u64) -> Plan {
         then: Then::Expire,
         waits: Waits::Ignored,
     }
+}
+
+/// Sampled from a stream of their own, so that the rest of a seed's plan stays the same.
+fn storage_key_changes(seed: u64, devices: usize, heal_at: u64) -> Vec<(Moment, Incident)> {
+    let mut dice = Dice::branch(seed, 8);
+    let count = if dice.chance(500) { dice.between(1..=4) } else { 0 };
+    let change = |_| {
+        let device = dice.index(devices);
+        (Moment(dice.below(heal_at)), Incident::ChangeStorageKey { device })
+    };
+    (0..count).map(change).collect()
 }
 
 struct Drawn {

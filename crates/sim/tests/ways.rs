@@ -306,3 +306,18 @@ fn people_in_different_networks_link_over_tor() {
         late("their link breaks again and again", breaks, HOUR, 2 * MINUTE),
     ]);
 }
+
+#[test]
+fn a_message_waits_through_storage_key_changes_and_a_restore() {
+    let back = 3 * HOUR;
+    let incidents = vec![
+        (MINUTE, Incident::Copy { device: BOB }),
+        (2 * MINUTE, Incident::ChangeStorageKey { device: BOB }),
+        bob_is_away(HOUR, back),
+        alice_writes(HOUR + MINUTE),
+        (2 * HOUR, Incident::ChangeStorageKey { device: ALICE }),
+        // The copy has the earlier key.
+        (2 * HOUR + MINUTE, Incident::PutBack { device: BOB }),
+    ];
+    in_time([late("over a relay", apart(incidents), back + FOUND, OVER_RELAY)]);
+}

@@ -3,7 +3,10 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::{Device, works};
+use tortalk_model::entropy::Entropy as _;
+use tortalk_store::vault::ProfileKey;
+
+use super::{Device, Disk, works};
 use crate::violation::Broken;
 
 /// What SQLite may have left beside a database.
@@ -13,14 +16,15 @@ impl Device {
     /// Copies the profile. Its process has to be off.
     pub(crate) fn copy(&mut self) -> Result<(), Broken> {
         replace(&self.path, &self.copied_to()).map_err(|e| works(&e))?;
-        self.keys_copied = Some(self.secrets.sealing_keys());
+        self.keys_copied = Some((self.secrets.sealing_keys(), self.key.clone()));
         Ok(())
     }
 
     /// Puts the copy in the profile's place; whether there is one. The process has
     /// to be off.
     pub(crate) fn put_back(&mut self) -> Result<bool, Broken> {
-        let Some(keys) = self.keys_copied else { return Ok(false) };
+        let Some((keys, key)) = self.keys_copied.clone() else { return Ok(false) };
+        self.key = key;
         replace(&self.copied_to(), &self.path).map_err(|e| works(&e))?;
         self.secrets.forget_later_than(keys);
         // As a driver does that sees where its files lie.
@@ -28,6 +32,21 @@ impl Device {
         store.renew_id().map_err(|e| works(&e))?;
         (self.store_id, self.is_copy) = (store.store_id(), true);
         Ok(true)
+    }
+
+    /// Replaces the store with a copy under a new key, unless the disk is full. The process
+    /// has to be off.
+    pub(crate) fn change_storage_key(&mut self) -> Result<(), Broken> {
+        if self.disk == Disk::Full {
+            return Ok(());
+        }
+        let key = ProfileKey::from_bytes(self.dice.bytes());
+        let staged = self.path.with_extension("rekey");
+        let copied = self.open_store()?.copy_with_key(&staged, key.clone(), &mut |_, _| {});
+        copied.map_err(|e| works(&e))?;
+        std::fs::rename(&staged, &self.path).map_err(|e| works(&e))?;
+        self.key = key;
+        Ok(())
     }
 
     fn copied_to(&self) -> PathBuf {

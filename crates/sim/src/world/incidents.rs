@@ -62,6 +62,7 @@ impl World {
             Incident::Swallow { device, swallows } => self.devices[device].swallows = swallows,
             Incident::Copy { device } => self.copy(device)?,
             Incident::PutBack { device } => self.put_back(device)?,
+            Incident::ChangeStorageKey { device } => self.change_storage_key(device)?,
             Incident::RelayClock { relay, offset_ms } => {
                 // As RLY-71 has it.
                 let before = self.relays[relay].clock_offset_ms;

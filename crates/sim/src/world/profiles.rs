@@ -60,6 +60,12 @@ impl World {
         Ok(())
     }
 
+    pub(super) fn change_storage_key(&mut self, device: usize) -> Result<(), Violation> {
+        self.switch_off(device);
+        let at = self.now;
+        self.devices[device].change_storage_key().map_err(|broken| broken.by(at, Some(device)))
+    }
+
     fn switch_off(&mut self, device: usize) {
         if self.devices[device].is_on() {
             self.crash(device, OFF_MS);
