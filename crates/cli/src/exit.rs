@@ -142,6 +142,7 @@ impl From<OpenError> for Failure {
             } => Exit::Passphrase,
             OpenError::Lock(error) => of_lock(error),
             OpenError::File(_) => Exit::World,
+            OpenError::Store(error) => of_store(error),
             _ => Exit::Profile,
         };
         Self::new(exit, error.to_string())
@@ -185,6 +186,9 @@ impl From<RecoveryError> for Failure {
     fn from(error: RecoveryError) -> Self {
         match error {
             RecoveryError::Open(error) => error.into(),
+            RecoveryError::Unchanged(ref cause) => {
+                Self::new(Self::from(cause.clone()).exit, error.to_string())
+            }
             RecoveryError::Unfinished(_) => Self::world(error.to_string()),
             RecoveryError::None => Self::new(Exit::Profile, error.to_string()),
             error => Self::new(Exit::Data, error.to_string()),

@@ -21,6 +21,7 @@ mod lines;
 mod near;
 mod output;
 mod passphrase;
+mod progress;
 mod qr;
 mod system;
 mod text;

@@ -7,10 +7,13 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use tortalk_node::entropy::OsEntropy;
-use tortalk_node::profile::{self, Argon2Cost, CreateError, IdentityFault, NewProfile, OpenError};
+use tortalk_node::profile::{
+    self, Argon2Cost, CreateError, IdentityFault, NewProfile, NextPerson, OpenError,
+    PassphraseError, RecoveryError,
+};
 use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
 
-pub use tortalk_node::profile::{Passphrase, Profile};
+pub use tortalk_node::profile::{KeyChangeProgress, Passphrase, Profile};
 
 /// A profile in the platform's own folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -199,6 +202,32 @@ pub fn open(
     mut ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
 ) -> Result<Profile, OpenProfileError> {
     open_with(dir, &mut None, &mut ask)
+}
+
+/// Sets, changes or (with `None`) removes the passphrase, and re-encrypts the profile under a
+/// new storage key. Blocks for as long as that takes; `progress` is called on this thread.
+///
+/// # Errors
+/// See [`PassphraseError`].
+pub fn change_passphrase(
+    profile: Profile,
+    new: Option<&Passphrase>,
+    mut progress: impl FnMut(KeyChangeProgress),
+) -> Result<(), PassphraseError> {
+    profile.replace_passphrase(new, Argon2Cost::DEFAULT, &mut OsEntropy, &mut progress)
+}
+
+/// Replaces a stolen identity with `next`, and re-encrypts the profile under a new storage
+/// key. Blocks for as long as that takes; `progress` is called on this thread.
+///
+/// # Errors
+/// As [`Profile::go_on_as`].
+pub fn rotate_identity(
+    mut profile: Profile,
+    next: NextPerson,
+    mut progress: impl FnMut(KeyChangeProgress),
+) -> Result<(), RecoveryError> {
+    profile.rotate_identity(next, &mut OsEntropy, &mut progress)
 }
 
 /// Answers with these passphrases, with each once.

@@ -132,6 +132,7 @@ impl Node {
     /// [`StartError`]; what was started is ended again.
     pub async fn start(profile: Profile, options: NodeOptions) -> Result<Self, StartError> {
         let settings = options.settings.unwrap_or_else(|| profile.settings().clone());
+        let profile = change_key_if_due(profile).await?;
         let store = open_store(&profile).await?;
         let listeners = match options.network {
             Network::On => {
@@ -372,6 +373,14 @@ async fn tell_jumps(
         () = told => {}
         () = clock.watch_system() => {}
     }
+}
+
+/// Runs a scheduled key change before the node writes anything under the old key.
+async fn change_key_if_due(mut profile: Profile) -> Result<Profile, StartError> {
+    let changing = tokio::task::spawn_blocking(move || {
+        profile.change_key_if_due().map(|()| profile).map_err(io::Error::other)
+    });
+    changing.await.map_err(io::Error::other).flatten().map_err(StartError::System)
 }
 
 async fn open_store(profile: &Profile) -> Result<Store, StartError> {

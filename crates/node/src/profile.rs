@@ -13,11 +13,13 @@
 //!   recovery.known       what cards say for the day on which the identity is lost (`recovery`)
 //!   moving.person        only while another identity takes this one's place
 //!   seeds.due            how long the clock has said that seeds are due
+//!   key-change.due       only while a change of the profile key is scheduled
 //!   <name>.erasing       no key any more; the next start erases it
 //! notes/               what programs keep for themselves (`notes`), made with the first
 //!   <hash>.note          one note, under the profile key
 //! store.sqlite         contacts and messages (tortalk-store)
 //! store.sqlite.damaged one that was replaced (`repair`)
+//! .<name>.rekey        beside each sealed file while the profile key changes (`key_change`)
 //! control.sock         while a node runs
 //! lock                 one process at a time
 //! creating             only while `create` is at work
@@ -28,14 +30,15 @@
 //! (`erase`); in memory they are in the [`Profile`] and in the keyrings that it
 //! made. A folder that `create` did not finish has no `identity.bin`
 //! and is no profile. [`open`] writes nothing but the lock before everything was
-//! read and understood.
+//! read and understood, except to finish a committed change of key or identity. Files
+//! with other names than these are never changed or removed.
 //!
 //! Without a passphrase the profile key stands in `identity.bin` in clear: then
 //! only the permissions of the folder protect it.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use tortalk_keys::IdentitySecret;
 use tortalk_mesh::{Keyring, OwnRecovery};
@@ -51,13 +54,14 @@ use crate::relays::check_onions;
 use due::Due;
 use erase::Marked;
 use erasing::{Erasing, Rest};
-use identity_file::IdentityFile;
+use identity_file::{IdentityFile, Protection};
 use key_files::KeyFiles;
 use mailboxes::{AddressKeys, Mailboxes};
 use notes::Notes;
 use recovery::Moving;
 use sealing::StoredKey;
 
+mod compat;
 mod create;
 mod due;
 mod erase;
@@ -65,6 +69,7 @@ mod erasing;
 mod error;
 mod files;
 mod identity_file;
+mod key_change;
 mod key_files;
 mod mailboxes;
 mod notes;
@@ -73,14 +78,18 @@ mod passphrase;
 mod place;
 mod recovery;
 mod repair;
+mod reserved;
 pub mod sealing;
+mod staging;
 
 pub use create::{NewProfile, PersonSeeds, create};
 pub use erasing::Erased;
 pub use error::{
     CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,
+    ReservedPath,
 };
 pub use files::FileError;
+pub use key_change::KeyChangeProgress;
 pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use passphrase::{Argon2Cost, Passphrase};
@@ -98,6 +107,8 @@ pub struct Profile {
     dir: PathBuf,
     settings: Settings,
     key: ProfileKey,
+    /// Behind a mutex because `set_passphrase` takes `&self`.
+    protection: Mutex<Protection>,
     secrets: Secrets,
     keys: KeyFiles,
     mailboxes: Mailboxes,
@@ -124,8 +135,8 @@ struct Secrets {
 ///
 /// A passphrase that is given and not needed is ignored. What is there is not
 /// changed, whatever the outcome: leftovers of an interrupted write are removed
-/// after everything was read. Only a move to another identity that was cut off is finished
-/// first ([`Profile::go_on_as`]).
+/// after everything was read. Only an interrupted change of the profile key
+/// ([`Profile::replace_passphrase`]) or of the identity ([`Profile::go_on_as`]) is finished first.
 ///
 /// # Errors
 /// The first of: no folder or no profile in it, in use, settings, identity,
@@ -138,16 +149,24 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     // req: TOR-07
     let settings = Settings::load(&dir.join(SETTINGS_FILE))?;
     check_onions(&settings)?;
+    reserved::check(dir, &settings)?;
     let identity_path = &settings.identity.path;
     let Some(bytes) = files::read(identity_path, identity_file::BYTES_MAX)? else {
         return Err(without_identity(dir, &settings));
     };
     let identity_error = |fault| OpenError::Identity { path: identity_path.clone(), fault };
     let file = IdentityFile::parse(&bytes).map_err(identity_error)?;
-    let key = file.unlock(passphrase).map_err(identity_error)?;
+    let (key, protection) = file.unlock(passphrase).map_err(identity_error)?;
     let keys = KeyFiles::in_profile(dir);
+    let was_committed = key_change::install_files(dir, &settings, &key)?;
     let secrets = match Moving::read(&keys, &key)? {
-        Some(moving) => moving.carry_out(&keys, &key, identity_path, &mut OsEntropy)?.0,
+        Some(moving) => {
+            // Released versions began a move without changing the profile key.
+            if !was_committed {
+                key_change::mark_due(&keys, &key, &mut OsEntropy)?;
+            }
+            moving.carry_out(&keys, &key, identity_path, &mut OsEntropy)?.0
+        }
         None => file.secrets(&key).map_err(identity_error)?,
     };
     let first = [&*secrets.deposit_key, &*secrets.contact_read_key];
@@ -164,6 +183,8 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     let onion = OnionKeys::read(&keys, &key)?;
     let recovery = recovery::read(&keys, &key)?;
     let mut erasing = Erasing { due: Due::resume(keys.read_due(&key)), rest: Rest::Nothing };
+    key_change::resume_store(&settings, &key)?;
+    key_change::discard_files(dir, &settings, &key);
     files::remove_quietly(&dir.join(CREATING_FILE));
     for double in mailboxes.take_doubles() {
         // One that stays is a double again at the next start.
@@ -174,10 +195,11 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
         erasing.rest = Rest::Something;
     }
     Notes::in_profile(dir).finish_erasing();
-    Ok(Profile {
+    let mut profile = Profile {
         dir: dir.to_owned(),
         settings,
         key,
+        protection: protection.into(),
         secrets,
         keys,
         mailboxes,
@@ -186,7 +208,9 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
         recovery,
         erasing,
         _lock: lock,
-    })
+    };
+    profile.change_key_if_due()?;
+    Ok(profile)
 }
 
 /// Whether there is a profile in `dir`, whole or damaged.
@@ -215,18 +239,17 @@ pub fn needs_passphrase(dir: &Path) -> Result<bool, OpenError> {
 
 /// Sets, changes or (with `None`) removes the passphrase of a profile.
 ///
-/// Only the wrapping of the profile key changes; nothing else is written.
+/// Opens it and calls [`Profile::replace_passphrase`].
 ///
 /// # Errors
-/// As [`open`], and when `identity.bin` cannot be replaced. The old passphrase
-/// holds then.
+/// See [`PassphraseError`].
 pub fn change_passphrase(
     dir: &Path,
     old: Option<&Passphrase>,
     new: Option<&Passphrase>,
     entropy: &mut dyn Entropy,
 ) -> Result<(), PassphraseError> {
-    open(dir, old)?.set_passphrase(new, Argon2Cost::DEFAULT, entropy)
+    open(dir, old)?.replace_passphrase(new, Argon2Cost::DEFAULT, entropy, &mut |_| {})
 }
 
 /// The platform's own folder for the profile called `name`, such as
@@ -367,27 +390,6 @@ impl Profile {
     /// See [`NoteError`].
     pub fn note(&self, name: &str) -> Result<Option<String>, NoteError> {
         Notes::in_profile(&self.dir).read(name, &self.key)
-    }
-
-    /// Sets, changes or (with `None`) removes the passphrase.
-    ///
-    /// # Errors
-    /// As [`change_passphrase`].
-    pub fn set_passphrase(
-        &self,
-        new: Option<&Passphrase>,
-        cost: Argon2Cost,
-        entropy: &mut dyn Entropy,
-    ) -> Result<(), PassphraseError> {
-        let path = &self.settings.identity.path;
-        let damaged = |fault| OpenError::Identity { path: path.clone(), fault };
-        let Some(bytes) = files::read(path, identity_file::BYTES_MAX).map_err(OpenError::File)?
-        else {
-            return Err(OpenError::IdentityMissing { path: path.clone() }.into());
-        };
-        let file = IdentityFile::parse(&bytes).map_err(damaged)?;
-        let file = file.rewrapped(&self.key, new, cost, entropy);
-        files::replace(path, &file.to_bytes()).map_err(PassphraseError::Write)
     }
 }
 

@@ -3,13 +3,11 @@
 use serde_json::json;
 use tortalk_client::profiles;
 use tortalk_node::control::client::Client;
-use tortalk_node::entropy::OsEntropy;
-use tortalk_node::profile::Argon2Cost;
 
 use crate::args::Passphrase;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
-use crate::passphrase;
+use crate::{passphrase, progress};
 
 pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result<(), Failure> {
     // Said before anybody is asked for a passphrase.
@@ -32,8 +30,10 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
         },
         Passphrase::Remove => None,
     };
-    profile.set_passphrase(new.as_ref(), Argon2Cost::DEFAULT, &mut OsEntropy)?;
     let out = context.out;
+    progress::show_key_change(out, |report| {
+        profiles::change_passphrase(profile, new.as_ref(), report)
+    })?;
     if out.is_json() {
         return out.object(&json!({ "passphrase": new.is_some() }));
     }
@@ -41,5 +41,6 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
         (false, Some(_)) => "The profile has a passphrase from now on",
         (true, Some(_)) => "The passphrase is changed",
         (_, None) => "The profile has no passphrase: only the rights of the folder protect it",
-    })
+    })?;
+    out.line("Existing backups are unchanged and open as before: make a new one, then delete them.")
 }

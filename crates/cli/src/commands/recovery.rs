@@ -14,6 +14,7 @@ use crate::args::Recovery;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
+use crate::progress;
 
 /// What is left to do after a device was lost.
 pub(crate) const RECOGNISED: &str =
@@ -84,7 +85,7 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
 
 /// Goes on with another key. The new sheet is there before anything changes, so that nobody is
 /// left without one who ends the program in the middle.
-fn stolen(out: Output, mut profile: Profile, text: &str) -> Result<(), Failure> {
+fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     if !profile.has_recovery() {
         return Err(RecoveryError::None.into());
     }
@@ -106,7 +107,7 @@ fn stolen(out: Output, mut profile: Profile, text: &str) -> Result<(), Failure> 
         out.line("This is the new sheet, for the key that you get now.")?;
         sheet(out, next.code(), &address)?;
     }
-    profile.go_on_as(next, &mut OsEntropy)?;
+    progress::show_key_change(out, |report| profiles::rotate_identity(profile, next, report))?;
     if out.is_json() {
         return Ok(());
     }
@@ -114,7 +115,8 @@ fn stolen(out: Output, mut profile: Profile, text: &str) -> Result<(), Failure> 
     out.line(
         "Now start torTalk as always, for example with `tortalk run`: your contacts are told",
     )?;
-    out.line("then, and refuse whoever has the old key.")
+    out.line("then, and refuse whoever has the old key.")?;
+    out.line("If the thief may know your passphrase, or you have none: `tortalk passphrase set`")
 }
 
 /// What is to be on paper.

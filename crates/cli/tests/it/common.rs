@@ -111,7 +111,9 @@ impl Profile<'_> {
     fn put_cheaply(&self, old: Option<Passphrase>, new: &str) {
         let profile = profile::open(&self.dir, old.as_ref()).unwrap();
         let new = Passphrase::new(new.into());
-        profile.set_passphrase(new.as_ref(), Argon2Cost::MIN, &mut OsEntropy).unwrap();
+        profile
+            .replace_passphrase(new.as_ref(), Argon2Cost::MIN, &mut OsEntropy, &mut |_| {})
+            .unwrap();
     }
 
     pub(crate) fn arguments<'a>(&'a self, arguments: &[&'a str]) -> Vec<&'a str> {

@@ -8,6 +8,7 @@ mod common;
 #[cfg(target_os = "linux")]
 mod core_dumps;
 mod doctor;
+mod key_change;
 mod moving;
 mod recovery;
 mod relays;

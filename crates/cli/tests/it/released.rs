@@ -1,5 +1,6 @@
 //! What people stored with a released build opens, whole: `released/0751eda.tar.gz` was made by
 //! the programs of that commit, with what they printed of it (store schema 1, relay schema 1).
+//! `released/b7452f4.tar.gz` adds recovery sheets and a note (store schema 4).
 
 use std::fs;
 use std::path::Path;
@@ -14,10 +15,14 @@ use crate::common::{Home, Outcome, Profile};
 
 /// The folders as they were, with their modes.
 fn unpacked() -> Home {
+    unpack("0751eda")
+}
+
+fn unpack(commit: &str) -> Home {
     let home = Home::new();
-    let archive = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/released/0751eda.tar.gz");
+    let archive = format!("{}/tests/it/released/{commit}.tar.gz", env!("CARGO_MANIFEST_DIR"));
     let mut tar = Command::new("tar");
-    tar.args(["--same-permissions", "--no-same-owner", "--strip-components=1", "-xzf", archive]);
+    tar.args(["--same-permissions", "--no-same-owner", "--strip-components=1", "-xzf", &archive]);
     tar.arg("-C").arg(home.path());
     Outcome::of(tar).ok();
     home
@@ -57,6 +62,40 @@ fn profiles_have_the_same_texts_states_and_people() {
     says_the_same(&alice, &["history"], &dir("alice.history"));
     let carol = Profile::of(&home, dir("carol"));
     assert!(!carol.json(&["contacts", "list"]).is_empty());
+}
+
+#[test]
+fn profiles_survive_a_change_of_the_storage_key() {
+    for commit in ["0751eda", "b7452f4"] {
+        let home = unpack(commit);
+        let dir = |name: &str| home.path().join(name);
+        let (alice, bob) = (Profile::of(&home, dir("alice")), Profile::of(&home, dir("bob")));
+        alice.set_cheap_passphrase("for a moment");
+        alice
+            .run_with_input(&["passphrase", "remove", "--passphrase-file=-"], b"for a moment")
+            .ok();
+        says_the_same(&alice, &["history"], &dir("alice.history"));
+        says_the_same(&alice, &["contacts", "list"], &dir("alice.contacts"));
+        says_the_same(&alice, &["requests", "list"], &dir("alice.requests"));
+        bob.run(&["passphrase", "remove", "--passphrase-file", "passphrase.txt"]).ok();
+        says_the_same(&bob, &["history"], &dir("bob.history"));
+    }
+}
+
+#[test]
+fn a_released_profile_keeps_its_texts_and_note_through_recovery_stolen() {
+    let home = unpack("b7452f4");
+    let alice = Profile::of(&home, home.path().join("alice"));
+    let texts = || -> Vec<Value> {
+        alice.json(&["history"]).iter().map(|line| line["text"].clone()).collect()
+    };
+    let before = texts();
+    let sheet = fs::read_to_string(home.path().join("alice.sheet")).unwrap();
+    let code = sheet.lines().find_map(|line| line.trim().strip_prefix("recovery code  ")).unwrap();
+    alice.run_with_input(&["recovery", "stolen"], code.as_bytes()).ok();
+    assert!(before.len() > 10 && texts().starts_with(&before));
+    let note = tortalk_node::profile::open(&alice.dir, None).unwrap().note("fixture.note");
+    assert_eq!(note.unwrap().as_deref(), Some("half a thought"));
 }
 
 #[test]

@@ -22,12 +22,12 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use super::erasing::Erasing;
 use super::error::CreateError;
 use super::files::{self, Created, FileError};
-use super::identity_file::IdentityFile;
+use super::identity_file::{IdentityFile, Protection};
 use super::key_files::{self, KeyFiles};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::passphrase::{Argon2Cost, Passphrase};
 use super::sealing::StoredKey;
-use super::{CREATING_FILE, Profile, STORE_FILE, Secrets};
+use super::{CREATING_FILE, Profile, STORE_FILE, Secrets, reserved};
 use crate::entropy::OsEntropy;
 
 /// What a new profile is made of.
@@ -87,6 +87,9 @@ pub fn create(
         return Err(CreateError::AlreadyThere { dir: new.dir.to_owned() });
     }
     refuse_other_folders(new.dir)?;
+    if settings_there(new.dir) == SettingsFile::Theirs {
+        reserved::check(new.dir, &Settings::load(&new.dir.join(SETTINGS_FILE))?)?;
+    }
     let folder = files::private_folder(new.dir)?;
     let lock = match DirLock::acquire(new.dir) {
         Ok(lock) => lock,
@@ -169,7 +172,8 @@ fn build(
     work.store = Some(settings.storage.path.clone()).filter(|path| !path.exists());
     drop(Store::create(&settings.storage.path, key.clone(), Box::new(OsEntropy))?);
 
-    let identity = IdentityFile::new(&key, &secrets, new.passphrase, new.cost, entropy);
+    let protection = Protection::new(new.passphrase, new.cost, entropy);
+    let identity = IdentityFile::new(&key, &secrets, &protection, entropy);
     files::replace(&settings.identity.path, &identity.to_bytes())?;
     work.done = true;
     files::remove_quietly(&dir.join(CREATING_FILE));
@@ -177,6 +181,7 @@ fn build(
         dir: dir.to_owned(),
         settings,
         key,
+        protection: protection.into(),
         secrets,
         keys,
         mailboxes,
@@ -253,18 +258,16 @@ impl Work<'_> {
         let in_folder = self.dir.join(STORE_FILE);
         for store in self.store.iter().chain([&in_folder]) {
             for end in STORE_ENDS {
-                let mut path = store.clone().into_os_string();
-                path.push(end);
-                files::remove_quietly(Path::new(&path));
+                files::remove_quietly(&files::with_suffix(store, end));
             }
         }
-        let keys: PathBuf = self.dir.join(key_files::FOLDER);
-        if let Ok(entries) = fs::read_dir(&keys) {
-            for entry in entries.flatten() {
-                files::remove_quietly(&entry.path());
+        let keys = self.dir.join(key_files::FOLDER);
+        for name in files::names_in(&keys).unwrap_or_default() {
+            if key_files::is_ours(files::temporary_for(&name).unwrap_or(&name)) {
+                files::remove_quietly(&keys.join(name));
             }
-            remove_folder(&keys);
         }
+        remove_folder(&keys);
     }
 }
 

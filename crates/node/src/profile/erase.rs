@@ -12,7 +12,6 @@
 //! with step 2 there. A file is never truncated: its blocks would be let go of
 //! with their content.
 
-use std::ffi::OsString;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
@@ -22,7 +21,9 @@ use tortalk_model::entropy::Entropy;
 use super::files::{self, FileError};
 use crate::entropy::OsEntropy;
 
-const ERASING: &str = "erasing";
+const ERASING_END: &str = ".erasing";
+/// Bytes overwritten with one system call.
+const BLOCK_BYTES: usize = 64 * 1024;
 
 /// A file that is no key any more and is still to be erased.
 #[derive(Debug)]
@@ -30,10 +31,7 @@ pub(super) struct Marked(PathBuf);
 
 /// Step 1. Until it has succeeded the file is what it was.
 pub(super) fn mark(path: &Path) -> Result<Marked, FileError> {
-    let mut name = OsString::from(path);
-    name.push(".");
-    name.push(ERASING);
-    let marked = PathBuf::from(name);
+    let marked = files::with_suffix(path, ERASING_END);
     let renamed = match fs::rename(path, &marked) {
         // It was marked before, and a look at the folder failed then; or somebody
         // removed it.
@@ -57,20 +55,25 @@ impl Marked {
 /// Goes on with what a crash or an error ended: files that are half erased, and
 /// copies that were being written and never got their name.
 ///
-/// Nobody may be writing in the folder. Tries everything; the first error counts.
+/// Only leftovers of files whose name `is_ours` accepts are touched. Nobody may be writing in
+/// the folder. Tries everything; the first error counts.
 // req: SEA-51
-pub(super) fn finish(folder: &Path) -> Result<(), FileError> {
-    let unreadable =
-        |error: io::Error| FileError::Unreadable { path: folder.to_owned(), reason: error.kind() };
+pub(super) fn finish(folder: &Path, is_ours: fn(&str) -> bool) -> Result<(), FileError> {
     let mut result = Ok(());
-    for entry in fs::read_dir(folder).map_err(unreadable)? {
-        let path = entry.map_err(unreadable)?.path();
-        if path.extension().is_some_and(|end| end == ERASING) || files::is_beside(&path) {
+    for name in files::names_in(folder)? {
+        let original = original_name(&name).or_else(|| files::unhide(&name, files::NEW_END));
+        if original.is_some_and(is_ours) {
+            let path = folder.join(&name);
             let done = wipe(&path).map_err(|error| FileError::unwritable(&path, &error));
             result = result.and(done);
         }
     }
     result
+}
+
+/// The name that a file had before [`mark`], if `name` is that of a marked file.
+pub(super) fn original_name(name: &str) -> Option<&str> {
+    name.strip_suffix(ERASING_END)
 }
 
 /// Overwrites and unlinks a file that bears no key's name. What stays is a whole
@@ -86,7 +89,8 @@ pub(super) fn quietly(path: &Path) {
 
 fn wipe(path: &Path) -> io::Result<()> {
     // A key may be a link to where its owner wants it; what we write never is.
-    if !(files::is_beside(path) && path.is_symlink())
+    let name = path.file_name().and_then(|name| name.to_str());
+    if !(name.and_then(files::temporary_for).is_some() && path.is_symlink())
         && let Ok(target) = fs::canonicalize(path)
         && target.is_file()
     {
@@ -107,10 +111,10 @@ pub(super) fn overwrite(mut file: &File) -> io::Result<()> {
     let fills: [fn(&mut [u8]); 2] = [|block| OsEntropy.fill(block), |block| block.fill(0)];
     for fill in fills {
         file.seek(SeekFrom::Start(0))?;
-        let mut block = [0; 4096];
+        let mut block = vec![0; BLOCK_BYTES];
         let mut left = length;
         while left > 0 {
-            let block = &mut block[..left.min(4096) as usize];
+            let block = &mut block[..left.min(BLOCK_BYTES as u64) as usize];
             fill(block);
             file.write_all(block)?;
             left -= block.len() as u64;

@@ -77,6 +77,27 @@ pub enum OpenError {
     /// A file could not be read.
     #[error(transparent)]
     File(#[from] FileError),
+    /// The settings put the identity or the database where it would be overwritten.
+    #[error(transparent)]
+    Reserved(#[from] ReservedPath),
+    /// The database failed during a change of the profile key.
+    #[error(transparent)]
+    Store(#[from] StoreError),
+}
+
+/// A path setting that names a file which the profile uses for something else.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "settings.toml: {setting} is {}, a name that torTalk uses for another file: choose another \
+     name, and rename the file if it exists",
+    path.display()
+)]
+#[non_exhaustive]
+pub struct ReservedPath {
+    /// `identity.path` or `storage.path`.
+    pub setting: &'static str,
+    /// The setting's value.
+    pub path: PathBuf,
 }
 
 /// A relay of the settings is at an onion address that no service has. The settings know only how
@@ -155,9 +176,12 @@ pub enum CreateError {
     /// The database could not be made.
     #[error(transparent)]
     Store(#[from] StoreError),
+    /// The settings put the identity or the database where it would be overwritten.
+    #[error(transparent)]
+    Reserved(#[from] ReservedPath),
 }
 
-/// Why a passphrase was not changed. The old one holds.
+/// Why a passphrase change failed. Except for [`Self::Unfinished`], the old one still applies.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum PassphraseError {
@@ -167,6 +191,9 @@ pub enum PassphraseError {
     /// The new file could not be written.
     #[error(transparent)]
     Write(FileError),
+    /// The new passphrase applies, but some re-encrypted files are not in place yet.
+    #[error("{0}; the passphrase has been changed, and the next start finishes re-encrypting")]
+    Unfinished(OpenError),
 }
 
 /// Why a recovery code was not used. But for [`Self::Unfinished`] the profile is as it was.
@@ -197,6 +224,9 @@ pub enum RecoveryError {
     /// middle; then the next start goes on with it.
     #[error("{0}; keep the old sheet and the new one until you have found out which one is right")]
     Unfinished(OpenError),
+    /// The profile could not be re-encrypted, so it keeps its identity and recovery code.
+    #[error("{0}; nothing has changed: keep the old recovery sheet and discard the new one")]
+    Unchanged(OpenError),
     /// The disk has failed.
     #[error(transparent)]
     Open(#[from] OpenError),

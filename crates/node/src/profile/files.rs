@@ -7,6 +7,11 @@ use std::path::{Path, PathBuf};
 use tortalk_sqlite::StoreFault;
 use zeroize::Zeroizing;
 
+/// Suffix of a file that [`replace`] is writing.
+pub(super) const NEW_END: &str = ".new";
+/// Suffix of a file that a key change has staged.
+pub(super) const STAGED_END: &str = ".rekey";
+
 /// Why a file could not be read or written. Each prints as one line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
@@ -57,8 +62,8 @@ pub(super) fn read(path: &Path, limit: usize) -> Result<Option<Zeroizing<Vec<u8>
 /// The caller holds the profile's lock, so nobody else writes the same file.
 pub(super) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
     // A link stays one; what it points to is replaced.
-    let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    let beside = beside(&target);
+    let target = resolve(path);
+    let beside = hidden_beside(&target, NEW_END);
     let replaced = write_new(&beside, bytes)
         .and_then(|()| fs::rename(&beside, &target))
         .and_then(|()| sync_folder_of(&target));
@@ -111,22 +116,63 @@ pub(super) fn remove_quietly(path: &Path) {
     }
 }
 
-/// The name that a file has while it is written. It is the same each time, so
-/// that what a crash leaves is replaced.
-fn beside(path: &Path) -> PathBuf {
+/// The target of `path` if that exists, with all symbolic links followed; else `path`.
+pub(super) fn resolve(path: &Path) -> PathBuf {
+    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+}
+
+/// The names in a folder, sorted; none if it does not exist. Subfolders and names that are
+/// not UTF-8 are left out, because a profile has neither in `keys/` or `notes/`.
+pub(super) fn names_in(folder: &Path) -> Result<Vec<String>, FileError> {
+    let unreadable =
+        |error: io::Error| FileError::Unreadable { path: folder.to_owned(), reason: error.kind() };
+    let entries = match fs::read_dir(folder) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries.map_err(unreadable)?,
+    };
+    let mut names = Vec::new();
+    for entry in entries {
+        let entry = entry.map_err(unreadable)?;
+        if !entry.path().is_dir() {
+            names.extend(entry.file_name().into_string());
+        }
+    }
+    names.sort();
+    Ok(names)
+}
+
+/// True if `name` is `start`, lower-case hexadecimal digits and `end`.
+pub(super) fn is_hex_between(name: &str, start: &str, end: &str) -> bool {
+    let id = name.strip_prefix(start).and_then(|rest| rest.strip_suffix(end)).unwrap_or_default();
+    !id.is_empty() && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
+}
+
+pub(super) fn with_suffix(path: &Path, end: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(end);
+    name.into()
+}
+
+/// `.<name><end>` in the folder of `path`. The name is the same each time, so a leftover of
+/// a crash is replaced.
+pub(super) fn hidden_beside(path: &Path, end: &str) -> PathBuf {
     let mut name = std::ffi::OsString::from(".");
     name.push(path.file_name().unwrap_or_default());
-    name.push(".new");
+    name.push(end);
     path.with_file_name(name)
 }
 
-/// Whether a file bears a name that it has only while it is written.
-pub(super) fn is_beside(path: &Path) -> bool {
-    let name = path.file_name().and_then(|name| name.to_str());
-    name.is_some_and(|name| name.starts_with('.') && name.ends_with(".new"))
+/// The inverse of [`hidden_beside`], for a file name.
+pub(super) fn unhide<'a>(name: &'a str, end: &str) -> Option<&'a str> {
+    name.strip_prefix('.')?.strip_suffix(end)
 }
 
-fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
+/// The name of the file that the temporary file `name` is to replace, if it is one.
+pub(super) fn temporary_for(name: &str) -> Option<&str> {
+    unhide(name, NEW_END).or_else(|| unhide(name, STAGED_END))
+}
+
+pub(super) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]

@@ -72,17 +72,36 @@ enum Wrap {
     Sealed { cost: Argon2Cost, salt: [u8; 16], sealed: [u8; WRAPPED_BYTES] },
 }
 
-impl IdentityFile {
-    /// A new profile's file.
+/// The means to wrap a profile key. An open profile keeps it, so that a new profile key can
+/// be wrapped without asking for the passphrase again.
+#[derive(Clone)]
+pub(super) enum Protection {
+    None,
+    Passphrase { cost: Argon2Cost, salt: [u8; 16], wrapping_key: ProfileKey },
+}
+
+impl Protection {
+    /// Derives the wrapping key with a new salt.
     pub(super) fn new(
-        key: &ProfileKey,
-        secrets: &Secrets,
         passphrase: Option<&Passphrase>,
         cost: Argon2Cost,
         entropy: &mut dyn Entropy,
     ) -> Self {
+        let Some(passphrase) = passphrase else { return Self::None };
+        let salt = entropy::array(entropy);
+        Self::Passphrase { cost, salt, wrapping_key: cost.wrapping_key(passphrase, &salt) }
+    }
+}
+
+impl IdentityFile {
+    pub(super) fn new(
+        key: &ProfileKey,
+        secrets: &Secrets,
+        protection: &Protection,
+        entropy: &mut dyn Entropy,
+    ) -> Self {
         let body = seal_secrets(key, secrets, entropy);
-        Self { wrap: Wrap::new(key, passphrase, cost, entropy), body }
+        Self { wrap: Wrap::new(key, protection, entropy), body }
     }
 
     /// Other secrets under the same passphrase.
@@ -93,17 +112,6 @@ impl IdentityFile {
         entropy: &mut dyn Entropy,
     ) -> Self {
         Self { body: seal_secrets(key, secrets, entropy), ..self }
-    }
-
-    /// The same secrets under another passphrase.
-    pub(super) fn rewrapped(
-        self,
-        key: &ProfileKey,
-        passphrase: Option<&Passphrase>,
-        cost: Argon2Cost,
-        entropy: &mut dyn Entropy,
-    ) -> Self {
-        Self { wrap: Wrap::new(key, passphrase, cost, entropy), body: self.body }
     }
 
     pub(super) fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
@@ -163,22 +171,23 @@ impl IdentityFile {
         Ok(wrap.map(|wrap| Self { wrap, body }))
     }
 
-    /// The profile key.
+    /// The profile key and its protection.
     pub(super) fn unlock(
         &self,
         passphrase: Option<&Passphrase>,
-    ) -> Result<ProfileKey, IdentityFault> {
+    ) -> Result<(ProfileKey, Protection), IdentityFault> {
         match (&self.wrap, passphrase) {
-            (Wrap::Clear(key), _) => Ok(ProfileKey::from_bytes(**key)),
+            (Wrap::Clear(key), _) => Ok((ProfileKey::from_bytes(**key), Protection::None)),
             (Wrap::Sealed { .. }, None) => Err(IdentityFault::NeedsPassphrase),
-            (Wrap::Sealed { cost, salt, sealed }, Some(passphrase)) => {
-                let key = cost
-                    .wrapping_key(passphrase, salt)
+            (&Wrap::Sealed { cost, salt, ref sealed }, Some(passphrase)) => {
+                let wrapping_key = cost.wrapping_key(passphrase, &salt);
+                let key = wrapping_key
                     .open(PURPOSE_WRAP, &self.wrap.header(), sealed)
                     .map(Zeroizing::new)
                     .map_err(|_| IdentityFault::WrongPassphrase)?;
                 let key = key.first_chunk().ok_or(IdentityFault::Damaged)?;
-                Ok(ProfileKey::from_bytes(*key))
+                let protection = Protection::Passphrase { cost, salt, wrapping_key };
+                Ok((ProfileKey::from_bytes(*key), protection))
             }
         }
     }
@@ -210,17 +219,11 @@ impl IdentityFile {
 }
 
 impl Wrap {
-    fn new(
-        key: &ProfileKey,
-        passphrase: Option<&Passphrase>,
-        cost: Argon2Cost,
-        entropy: &mut dyn Entropy,
-    ) -> Self {
-        let Some(passphrase) = passphrase else {
+    fn new(key: &ProfileKey, protection: &Protection, entropy: &mut dyn Entropy) -> Self {
+        let &Protection::Passphrase { cost, salt, ref wrapping_key } = protection else {
             return Self::Clear(Zeroizing::new(*key.as_bytes()));
         };
-        let salt = entropy::array(entropy);
-        let sealed = cost.wrapping_key(passphrase, &salt).seal(
+        let sealed = wrapping_key.seal(
             PURPOSE_WRAP,
             &header(KDF_ARGON2ID, cost, &salt),
             key.as_bytes(),

@@ -30,7 +30,6 @@
 
 use core::time::Duration;
 use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 
 use tortalk_keys::MailboxSecret;
@@ -47,6 +46,7 @@ use super::error::OpenError;
 use super::files::{self, FileError};
 use super::mailboxes::{AddressKeys, ContactKeys, Retired};
 use super::sealing::{StoredKey, life};
+use super::staging::Staged;
 
 pub(super) const INTRO: &str = "intro.mailbox";
 pub(super) const CONTACT: &str = "contact.mailbox";
@@ -55,6 +55,10 @@ pub(super) const CONTACT: &str = "contact.mailbox";
 const ADDRESS: &str = "address.mailbox";
 pub(super) const FOLDER: &str = "keys";
 const DUE: &str = "seeds.due";
+pub(super) const ONION: &str = "onion.keys";
+pub(super) const KNOWN: &str = "recovery.known";
+pub(super) const MOVING: &str = "moving.person";
+pub(super) const KEY_CHANGE_DUE: &str = "key-change.due";
 
 const MAGIC: &[u8; 8] = b"torTkey\0";
 const VERSION: u16 = 1;
@@ -63,11 +67,21 @@ const VERSION_OF_SEEDS: u16 = 2;
 pub(super) const LAYOUT: u8 = 1;
 const LAYOUT_RENEWED: u8 = 2;
 const PURPOSE: &str = "keys";
-const BYTES_MAX: usize = 4096;
+pub(super) const BYTES_MAX: usize = 4096;
+/// Magic and version.
+const HEADER_BYTES: usize = 10;
 const SEED_START: &str = "sealing-";
 const SEED_END: &str = ".seed";
 const RETIRED_START: &str = "retired-";
 const RETIRED_END: &str = ".mailbox";
+
+/// True for the names that a profile gives to files in `keys/`. No other file there is ever
+/// read, changed or removed.
+pub(super) fn is_ours(name: &str) -> bool {
+    [INTRO, CONTACT, ADDRESS, DUE, ONION, KNOWN, MOVING, KEY_CHANGE_DUE].contains(&name)
+        || files::is_hex_between(name, SEED_START, SEED_END)
+        || files::is_hex_between(name, RETIRED_START, RETIRED_END)
+}
 
 /// The folder `keys/` of one profile.
 #[derive(Debug, Clone)]
@@ -224,20 +238,58 @@ impl KeyFiles {
         (start, end): (&str, &str),
         read: impl Fn(&[u8], &str) -> Result<K, Fault>,
     ) -> Result<Vec<K>, OpenError> {
-        let unreadable = |error: io::Error| FileError::Unreadable {
-            path: self.folder.clone(),
-            reason: error.kind(),
-        };
         let mut keys = Vec::new();
-        for entry in fs::read_dir(&self.folder).map_err(unreadable)? {
-            let name = entry.map_err(unreadable)?.file_name();
-            let is_one = |name: &&str| name.starts_with(start) && name.ends_with(end);
-            let Some(name) = name.to_str().filter(is_one) else { continue };
+        for name in self.names()?.iter().filter(|name| files::is_hex_between(name, start, end)) {
             let path = self.folder.join(name);
             let Some(bytes) = files::read(&path, BYTES_MAX)? else { continue };
             keys.push(read(&bytes, name).map_err(|fault| fault.at(path, Replaceable::Yes))?);
         }
         Ok(keys)
+    }
+
+    /// The names of the files that [`is_ours`] accepts.
+    pub(super) fn names(&self) -> Result<Vec<String>, FileError> {
+        Ok(files::names_in(&self.folder)?.into_iter().filter(|name| is_ours(name)).collect())
+    }
+
+    /// True if the file exists and is sealed under `key`.
+    pub(super) fn opens(&self, name: &str, key: &ProfileKey) -> bool {
+        matches!(self.read_if_there(name, |bytes| open(bytes, name, key)), Ok(Some(_)))
+    }
+
+    /// Stages every key file under the key `new`, with the same version and content.
+    pub(super) fn stage_all(
+        &self,
+        old: &ProfileKey,
+        new: &ProfileKey,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), OpenError> {
+        for name in self.names()? {
+            // Damaged counts are not an error (see `read_due`).
+            if name == KEY_CHANGE_DUE || name == DUE && !self.opens(DUE, old) {
+                continue;
+            }
+            let resealed = self.read_if_there(&name, |bytes| {
+                let plaintext = open(bytes, &name, old)?;
+                let sealed = seal(&name, &plaintext, new, entropy);
+                Ok([&bytes[..HEADER_BYTES], &sealed].concat())
+            })?;
+            if let Some(bytes) = resealed {
+                Staged::of(&self.folder.join(&name)).write(&bytes)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Like [`Self::write`], but only stages the file.
+    pub(super) fn stage(
+        &self,
+        name: &str,
+        plaintext: &[u8],
+        key: &ProfileKey,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        Staged::of(&self.folder.join(name)).write(&encode(VERSION, name, plaintext, key, entropy))
     }
 
     /// The counts of due seeds. A file that is of no use means that nothing was
@@ -279,7 +331,7 @@ impl KeyFiles {
 
     /// Goes on with erasing that was interrupted.
     pub(super) fn finish_erasing(&self) -> Result<(), FileError> {
-        erase::finish(&self.folder)
+        erase::finish(&self.folder, is_ours)
     }
 
     pub(super) fn write_sealing(
@@ -331,10 +383,22 @@ impl KeyFiles {
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        let sealed = key.seal(PURPOSE, name.as_bytes(), plaintext, entropy::array(entropy));
-        let bytes = Writer::new().raw(MAGIC).u16(version).raw(&sealed).into_vec();
-        files::replace(&self.folder.join(name), &bytes)
+        files::replace(&self.folder.join(name), &encode(version, name, plaintext, key, entropy))
     }
+}
+
+fn encode(
+    version: u16,
+    name: &str,
+    plaintext: &[u8],
+    key: &ProfileKey,
+    entropy: &mut dyn Entropy,
+) -> Vec<u8> {
+    Writer::new().raw(MAGIC).u16(version).raw(&seal(name, plaintext, key, entropy)).into_vec()
+}
+
+fn seal(name: &str, plaintext: &[u8], key: &ProfileKey, entropy: &mut dyn Entropy) -> Vec<u8> {
+    key.seal(PURPOSE, name.as_bytes(), plaintext, entropy::array(entropy))
 }
 
 /// Whether a profile works without a key.

@@ -18,9 +18,7 @@ use zeroize::Zeroizing;
 
 use super::error::OpenError;
 use super::files::FileError;
-use super::key_files::{Fault, KeyFiles, LAYOUT, layout, open};
-
-const NAME: &str = "onion.keys";
+use super::key_files::{Fault, KeyFiles, LAYOUT, ONION, layout, open};
 
 /// Both keys. They go to Tor, and nowhere else.
 #[derive(Clone)]
@@ -34,7 +32,7 @@ pub struct OnionKeys {
 impl OnionKeys {
     /// Those of a profile, if it has some already.
     pub(super) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
-        files.read_if_there(NAME, |bytes| read(bytes, key))
+        files.read_if_there(ONION, |bytes| read(bytes, key))
     }
 
     /// New ones, on the disk before this returns.
@@ -49,13 +47,13 @@ impl OnionKeys {
         };
         let writer = Writer::with_capacity(128).u8(LAYOUT).raw(&*made.service).raw(&*made.client);
         // req: TOR-45
-        files.write(NAME, &Zeroizing::new(writer.into_vec()), key, entropy)?;
+        files.write(ONION, &Zeroizing::new(writer.into_vec()), key, entropy)?;
         Ok(made)
     }
 }
 
 fn read(bytes: &[u8], key: &ProfileKey) -> Result<OnionKeys, Fault> {
-    let plaintext = open(bytes, NAME, key)?;
+    let plaintext = open(bytes, ONION, key)?;
     let mut reader = layout(&plaintext)?;
     let service = Zeroizing::new(reader.array("service")?);
     let client = Zeroizing::new(reader.array("client")?);

@@ -17,12 +17,12 @@
 //!                                          201     …  what recovery.known is to hold
 //! ```
 //!
-//! A move is decided when `moving.person` has its name, and over when it is erased. Whoever
+//! A move is decided when the key change that stages `moving.person` commits
+//! ([`super::key_change`]), and over when that file is erased. Whoever
 //! opens the profile in between carries it out from the beginning: all of it is in that file,
 //! and each step can be done twice. Contacts are told by the machine, which finds that the
 //! cards in the store are those of somebody else.
 
-use std::fs;
 use std::path::Path;
 
 use tortalk_keys::invite::Invite;
@@ -41,12 +41,10 @@ use super::erasing::Erasing;
 use super::error::{IdentityFault, OpenError, RecoveryError};
 use super::files::{self, FileError};
 use super::identity_file::{self, IdentityFile};
-use super::key_files::{self, Fault, KeyFiles, LAYOUT, layout, open};
+use super::key_change::{Failure, KeyChangeProgress};
+use super::key_files::{self, Fault, KNOWN, KeyFiles, LAYOUT, MOVING, layout, open};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::{Profile, Secrets};
-
-const KNOWN: &str = "recovery.known";
-const MOVING: &str = "moving.person";
 
 /// What is known of the recovery key, if the profile has one.
 pub(super) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, OpenError> {
@@ -166,8 +164,8 @@ impl Moving {
         })
     }
 
-    /// Decides the move.
-    fn write(
+    /// Stages the move under the new profile key.
+    pub(super) fn stage(
         &self,
         files: &KeyFiles,
         key: &ProfileKey,
@@ -183,7 +181,7 @@ impl Moving {
             .raw(&*self.secrets.intro_read_key)
             .raw(&*self.secrets.contact_read_key);
         let plaintext = Zeroizing::new(write_known(writer, &self.known).into_vec());
-        files.write(MOVING, &plaintext, key, entropy)
+        files.stage(MOVING, &plaintext, key, entropy)
     }
 
     /// Puts the new person in the place of the one who was here. Whatever has the old one's
@@ -197,6 +195,13 @@ impl Moving {
     ) -> Result<(Secrets, Mailboxes, OwnRecovery), OpenError> {
         let damaged =
             |fault: IdentityFault| OpenError::Identity { path: identity_path.to_owned(), fault };
+        // Everything is read before the first write.
+        let Some(bytes) = files::read(identity_path, identity_file::BYTES_MAX)? else {
+            return Err(OpenError::IdentityMissing { path: identity_path.to_owned() });
+        };
+        let file = IdentityFile::parse(&bytes).map_err(damaged)?;
+        let obsolete = obsolete_files(files, key)?;
+
         let contact = ContactKeys {
             mailbox: self.contact,
             deposit_key: self.secrets.deposit_key.clone(),
@@ -205,14 +210,11 @@ impl Moving {
         files.write_mailbox(key_files::INTRO, &self.intro, key, entropy)?;
         files.replace_contact(&contact, key, entropy)?;
         write(&self.known, files, key, entropy)?;
-        erase_all_but(files, &[key_files::INTRO, key_files::CONTACT, KNOWN, MOVING])?;
-        let Some(bytes) = files::read(identity_path, identity_file::BYTES_MAX)? else {
-            return Err(OpenError::IdentityMissing { path: identity_path.to_owned() });
-        };
-        let file = IdentityFile::parse(&bytes).map_err(damaged)?;
         let file = file.with_secrets(key, &self.secrets, entropy);
         files::replace(identity_path, &file.to_bytes())?;
-        erase::mark(&files.folder().join(MOVING))?.erase()?;
+        for name in obsolete.iter().map(String::as_str).chain([MOVING]) {
+            erase::mark(&files.folder().join(name))?.erase()?;
+        }
         let address =
             AddressKeys { mailbox: self.intro, read_key: self.secrets.intro_read_key.clone() };
         let mailboxes = Mailboxes { address, contact, retired: Vec::new() };
@@ -227,21 +229,13 @@ fn new_code(entropy: &mut dyn Entropy) -> (Code, RecoveryHash) {
     (code, hash)
 }
 
-/// Sealing keys, retired mailboxes and whatever else was the old person's.
-fn erase_all_but(files: &KeyFiles, kept: &[&str]) -> Result<(), FileError> {
-    let folder = files.folder();
-    let unreadable = |error: std::io::Error| FileError::Unreadable {
-        path: folder.to_owned(),
-        reason: error.kind(),
-    };
-    for entry in fs::read_dir(folder).map_err(unreadable)? {
-        let entry = entry.map_err(unreadable)?;
-        let is_kept = kept.iter().any(|name| entry.file_name() == *name);
-        if !is_kept && entry.path().extension().is_none_or(|end| end != "erasing") {
-            erase::mark(&entry.path())?.erase()?;
-        }
-    }
-    files.finish_erasing()
+/// The old identity's sealing keys, retired mailboxes and onion keys. A file counts only if
+/// it has one of our names and is sealed under the profile key.
+fn obsolete_files(files: &KeyFiles, key: &ProfileKey) -> Result<Vec<String>, FileError> {
+    let kept = [key_files::INTRO, key_files::CONTACT, key_files::KEY_CHANGE_DUE, KNOWN, MOVING];
+    let mut names = files.names()?;
+    names.retain(|name| !kept.contains(&name.as_str()) && files.opens(name, key));
+    Ok(names)
 }
 
 impl Profile {
@@ -346,22 +340,42 @@ impl Profile {
     }
 
     /// Goes on with another identity, because somebody else has the key of this one. Mailboxes
-    /// and all other secrets are new; contacts and messages stay.
+    /// and all other secrets are new; contacts and messages stay, re-encrypted under a new
+    /// profile key. That needs free space for a second copy of the database, which must not
+    /// be open.
     ///
     /// A crash leaves the old person or the new one, and the next [`super::open`] finishes what
     /// was begun.
     ///
     /// # Errors
-    /// When the disk fails. Who the profile is then shows when it is opened anew.
+    /// [`RecoveryError::Unchanged`], or [`RecoveryError::Unfinished`], after which this value
+    /// must be dropped and the profile opened again.
     pub fn go_on_as(
         &mut self,
         next: NextPerson,
         entropy: &mut dyn Entropy,
     ) -> Result<(), RecoveryError> {
-        let path = self.settings.identity.path.clone();
-        let decided = next.moving.write(&self.keys, &self.key, entropy).map_err(OpenError::from);
-        let (secrets, mailboxes, known) = decided
-            .and_then(|()| next.moving.carry_out(&self.keys, &self.key, &path, entropy))
+        self.rotate_identity(next, entropy, &mut |_| {})
+    }
+
+    /// [`Self::go_on_as`] with progress reports.
+    ///
+    /// # Errors
+    /// As [`Self::go_on_as`].
+    pub fn rotate_identity(
+        &mut self,
+        next: NextPerson,
+        entropy: &mut dyn Entropy,
+        progress: &mut dyn FnMut(KeyChangeProgress),
+    ) -> Result<(), RecoveryError> {
+        let changed = self.change_key(self.protection(), Some(&next.moving), entropy, progress);
+        changed.map_err(|failure| match failure {
+            Failure::Unchanged(error) => RecoveryError::Unchanged(error),
+            Failure::Unfinished(error) => RecoveryError::Unfinished(error),
+        })?;
+        let (secrets, mailboxes, known) = next
+            .moving
+            .carry_out(&self.keys, &self.key, &self.settings.identity.path, entropy)
             .map_err(RecoveryError::Unfinished)?;
         (self.secrets, self.mailboxes, self.recovery) = (secrets, mailboxes, known);
         // New ones are made when a node starts.

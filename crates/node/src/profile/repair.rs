@@ -16,8 +16,11 @@ use tortalk_store::{Salvaged, StoreError};
 
 use super::Profile;
 use super::create::STORE_ENDS;
-use super::files::{self, FileError};
+use super::files::{self, FileError, with_suffix};
 use crate::entropy::OsEntropy;
+
+pub(super) const REPAIRED_END: &str = ".repaired";
+pub(super) const READING_END: &str = ".reading";
 
 /// Why a profile was not repaired. What was there is there.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -51,7 +54,8 @@ impl Profile {
     /// See [`RepairError`].
     pub fn salvage(&self) -> Result<Salvage<'_>, RepairError> {
         let store = self.store_path();
-        let (repaired, reading) = (beside(store, ".repaired"), beside(store, ".reading"));
+        let (repaired, reading) =
+            (with_suffix(store, REPAIRED_END), with_suffix(store, READING_END));
         // A crash may have left them.
         [&repaired, &reading].into_iter().for_each(|path| remove(path));
         let is_there = |path: &Path| fs::metadata(path).is_ok_and(|found| found.len() > 0);
@@ -86,7 +90,7 @@ impl Salvage<'_> {
         let aside = store.exists().then(|| asides(store).find(|path| !path.exists())).flatten();
         if let Some(aside) = &aside {
             for end in STORE_ENDS {
-                let (from, to) = (beside(store, end), beside(aside, end));
+                let (from, to) = (with_suffix(store, end), with_suffix(aside, end));
                 // There are disks on which a file has one name only.
                 let kept = fs::hard_link(&from, &to).or_else(|_| fs::rename(&from, &to));
                 kept.or_else(unless_missing).map_err(|error| failed(&error))?;
@@ -96,7 +100,7 @@ impl Salvage<'_> {
         // What belongs to the old one would be taken for the new one's. The old one goes before
         // it: alone it would lack what was written last, and nobody would see that.
         for end in STORE_ENDS {
-            let removed = fs::remove_file(beside(store, end)).or_else(unless_missing);
+            let removed = fs::remove_file(with_suffix(store, end)).or_else(unless_missing);
             removed.map_err(|error| failed(&error))?;
         }
         fs::rename(&self.repaired, store)
@@ -115,17 +119,11 @@ impl Drop for Salvage<'_> {
 /// The names for what was damaged, the first time and later.
 fn asides(store: &Path) -> impl Iterator<Item = PathBuf> {
     let further = (2..).map(|count: u32| format!(".damaged-{count}"));
-    std::iter::once(".damaged".to_owned()).chain(further).map(|end| beside(store, &end))
-}
-
-fn beside(path: &Path, end: &str) -> PathBuf {
-    let mut name = path.as_os_str().to_owned();
-    name.push(end);
-    name.into()
+    std::iter::once(".damaged".to_owned()).chain(further).map(|end| with_suffix(store, &end))
 }
 
 fn remove(database: &Path) {
-    STORE_ENDS.iter().for_each(|end| files::remove_quietly(&beside(database, end)));
+    STORE_ENDS.iter().for_each(|end| files::remove_quietly(&with_suffix(database, end)));
 }
 
 fn unless_missing(error: io::Error) -> io::Result<()> {

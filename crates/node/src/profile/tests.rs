@@ -1,4 +1,6 @@
 mod erasing;
+mod foreign_files;
+mod key_change;
 mod notes;
 mod onion;
 mod place;
@@ -157,30 +159,6 @@ fn a_passphrase_is_asked_for_and_must_be_right() {
     let wrong = passphrase("correct house");
     assert_eq!(identity_fault(&dir, Some(&wrong)), IdentityFault::WrongPassphrase);
     assert!(Passphrase::new(String::new()).is_none());
-}
-
-#[test]
-fn a_passphrase_is_set_changed_and_removed_without_touching_anything_else() {
-    let (_parent, dir) = place();
-    made(&dir, None);
-    let before = contents(&dir);
-    let secrets = identity_of(&open(&dir, None).expect("it opens"));
-    let (first, second) = (passphrase("first"), passphrase("second"));
-    let steps = [(None, Some(&first)), (Some(&first), Some(&second)), (Some(&second), None)];
-    for (old, new) in steps {
-        let profile = open(&dir, old).expect("the old one holds");
-        profile
-            .set_passphrase(new, Argon2Cost::MIN, &mut OsEntropy)
-            .expect("the file can be replaced");
-        drop(profile);
-        if let Some(old) = old
-            && new.is_some()
-        {
-            assert_eq!(identity_fault(&dir, Some(old)), IdentityFault::WrongPassphrase);
-        }
-        assert_eq!(identity_of(&open(&dir, new).expect("the new one holds")), secrets);
-    }
-    assert_eq!(contents(&dir), before, "without a passphrase the file is what it was");
 }
 
 #[test]

@@ -89,27 +89,28 @@ fn a_profile_goes_on_with_another_identity_and_nothing_of_the_old_one() {
     assert_eq!(names.len(), 3, "two mailboxes and what is known: {names:?}");
 }
 
-/// Wherever the process ends after the decision, the profile opens as the new person and stays
-/// that one.
 #[test]
-fn a_crash_while_moving_leaves_a_profile_that_goes_on() {
-    let mut crashes = 0;
-    for steps in 0.. {
+fn a_failed_sync_while_moving_leaves_the_old_identity_or_the_new_one() {
+    let (mut unchanged, mut unfinished) = (0, 0);
+    for syncs in 0..200 {
         let (_parent, dir) = place();
         let mut profile = make(&dir, None).expect("a new profile");
         let paper = profile.make_recovery(&mut OsEntropy).expect("a disk");
-        let (old, before) = (who(&profile), contents(&dir));
-        // The decision takes two: its file and its folder.
-        let Some(disk) = failing(Fault::SyncsLeft(2 + steps)) else { return };
+        let (old, old_key) = (who(&profile), profile.key().clone());
+        let Some(disk) = failing(Fault::SyncsLeft(syncs)) else { return };
         let moved = move_on(&mut profile, &paper, "");
         drop((disk, profile));
-        if steps == 0 {
-            // Nothing but the decision has come to the disk.
-            before.iter().for_each(|(path, bytes)| fs::write(path, bytes).expect("a disk"));
-        }
+        assert!(!KeyFiles::in_profile(&dir).opens(key_files::MOVING, &old_key));
         let found = open(&dir, None).expect("it opens");
         let (now, keys) = (who(&found), keyring(&found));
+        if matches!(moved, Err(RecoveryError::Unchanged(_))) {
+            assert_eq!((now, keys.sealing.len()), (old, 1));
+            assert!(found.is_own_code(&paper));
+            unchanged += 1;
+            continue;
+        }
         assert_ne!(now, old);
+        assert_ne!(found.key().as_bytes(), old_key.as_bytes());
         assert_eq!((keys.recovery.earlier.len(), keys.sealing.len()), (1, 0));
         drop(found);
         assert!(!dir.join("keys/moving.person").exists());
@@ -119,9 +120,27 @@ fn a_crash_while_moving_leaves_a_profile_that_goes_on() {
         if moved.is_ok() {
             break;
         }
-        crashes += 1;
+        unfinished += 1;
     }
-    assert!(crashes > 3, "{crashes}");
+    assert!(unchanged > 10 && unfinished > 10, "{unchanged}, {unfinished}");
+    assert!(unchanged + unfinished < 200, "it never succeeded");
+}
+
+/// Released versions wrote `moving.person` under the old key, and failed for good on a
+/// subfolder of `keys/`.
+#[test]
+fn a_move_that_a_released_version_left_unfinished_is_completed_with_a_new_key() {
+    let (_parent, dir) = place();
+    let profile = make(&dir, None).expect("a new profile");
+    let old_key = profile.key().clone();
+    // Layout, the new secrets and recovery hash, no earlier identity and no greeting.
+    let moving = [&[1][..], &[9; 232], &[0; 3]].concat();
+    profile.keys.write(key_files::MOVING, &moving, &old_key, &mut OsEntropy).expect("a disk");
+    fs::create_dir(dir.join("keys/mine.erasing")).expect("a subfolder");
+    drop(profile);
+    let profile = open(&dir, None).expect("it opens");
+    assert_eq!(who(&profile), IdentitySecret::from_seed([9; 32]).public());
+    assert_ne!(profile.key().as_bytes(), old_key.as_bytes());
 }
 
 #[test]
