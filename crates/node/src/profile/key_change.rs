@@ -34,7 +34,7 @@ use super::recovery::Moving;
 use super::staging::Staged;
 use crate::entropy::OsEntropy;
 
-/// Below this many rows a key change takes well under a second.
+/// Below this many rows a key change is too short for a progress display.
 const NOTICEABLE_ROWS: u64 = 20_000;
 
 /// Progress of a change of the profile key.
