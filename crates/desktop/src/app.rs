@@ -1,20 +1,30 @@
 //! The program in its window: takes in what happened, carries out what follows,
 //! paints.
 
+mod backlog;
+mod close_prompt;
+mod idle;
+mod visibility;
+
 use std::path::PathBuf;
-use std::sync::{Arc, mpsc};
+use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use eframe::egui::{self, Context, Pos2, ThemePreference, Ui, Vec2, ViewportCommand};
+use eframe::egui::{self, Context, ThemePreference, Ui};
 
 use crate::backend::{Backend, Start, Tell};
 use crate::look::theme::Motion;
 use crate::look::{self, Side};
 use crate::machine::Surroundings;
 use crate::prefs::{Animations, Prefs, Theme};
-use crate::state::{Action, Dialog, Machine, News, Order, State};
+use crate::state::{Action, Dialog, Machine, News, Order, Stage, State};
 use crate::window::{self, Memory};
 use crate::words::Words;
+use backlog::Backlog;
+use close_prompt::Answer;
+use idle::Idle;
+use visibility::Visibility;
+pub(crate) use visibility::{Raising, WindowRequest};
 
 /// Drafts are written down this long after the last change at the latest.
 const NOTES_EVERY: Duration = Duration::from_secs(2);
@@ -41,21 +51,36 @@ pub struct App {
     around: Surroundings,
     news: mpsc::Receiver<News>,
     written: Instant,
-    quitting: bool,
+    visibility: Visibility,
+    idle: Idle,
+    backlog: Backlog,
+    /// The context that background threads wake: the current window's, if there is one.
+    awake: Arc<Mutex<Context>>,
+    /// The app was started hidden and has not yet found out whether the profile opens.
+    starting_hidden: bool,
     /// The system asks for less motion.
     less_motion: bool,
-    /// Where the window stands and how large it is, in points of the system.
-    place: Option<(Pos2, Vec2)>,
 }
 
 impl App {
     /// Starts everything behind the window. `told` is both ends of what others tell
     /// it, since they may begin before there is a window.
     pub fn new(ctx: &Context, options: Options, told: (Tell, mpsc::Receiver<News>)) -> Self {
-        look::theme::install(ctx);
+        let mut app = Self::without_window(options, told);
+        app.attach(ctx, Raising::InPlace);
+        app
+    }
+
+    /// Starts the node and the desktop services; [`Self::attach`] adds a window.
+    pub(crate) fn without_window(options: Options, told: (Tell, mpsc::Receiver<News>)) -> Self {
         let (tell, news) = told;
-        let wake = ctx.clone();
-        tell.wake_with(move || wake.request_repaint());
+        let awake = Arc::new(Mutex::new(Context::default()));
+        let wake = Arc::clone(&awake);
+        tell.wake_with(move || {
+            let ctx = wake.lock().unwrap_or_else(PoisonError::into_inner).clone();
+            ctx.request_repaint();
+        });
+        let backlog = Backlog::new(now());
         let around = Surroundings::new(&options, tell.clone());
         let prefs = around.prefs();
         let start = Start { profile: options.profile.clone(), folder: options.folder.clone() };
@@ -71,12 +96,63 @@ impl App {
             around,
             news,
             written: Instant::now(),
-            quitting: false,
+            visibility: Visibility::new(options.hidden),
+            idle: Idle::new(),
+            backlog,
+            awake,
+            starting_hidden: options.hidden,
             less_motion: false,
-            place: None,
         };
-        app.like(ctx, prefs);
+        app.state.prefs = prefs;
         app
+    }
+
+    /// Continues in a new window.
+    pub(crate) fn attach(&mut self, ctx: &Context, raising: Raising) {
+        look::theme::install(ctx);
+        self.switch_context(ctx);
+        self.visibility.opened(raising);
+        self.idle = Idle::new();
+        self.starting_hidden = false;
+        self.around.window_opened();
+    }
+
+    /// Continues without a window; `ctx` only carries wake-ups.
+    pub(crate) fn detach(&mut self, ctx: &Context) {
+        // Widget state refers to the fonts and textures of the old window.
+        self.memory = Memory::default();
+        self.switch_context(ctx);
+        self.visibility.closed();
+        if self.visibility.is_hidden() && self.state.dialog.is_some() {
+            // A dialog may have the camera on.
+            self.act(ctx, Action::Close);
+        }
+    }
+
+    fn switch_context(&mut self, ctx: &Context) {
+        *self.awake.lock().unwrap_or_else(PoisonError::into_inner) = ctx.clone();
+        self.like(ctx, self.state.prefs.clone());
+    }
+
+    pub(crate) const fn take_window_request(&mut self) -> Option<WindowRequest> {
+        self.visibility.take_request()
+    }
+
+    /// True once the app has agreed to close its window.
+    pub(crate) const fn is_closing(&self) -> bool {
+        !self.visibility.is_open()
+    }
+
+    pub(crate) const fn is_quitting(&self) -> bool {
+        self.visibility.is_quitting
+    }
+
+    /// Stores preferences whose change needs no repaint.
+    pub(crate) fn save_prefs(&mut self, prefs: Prefs) {
+        if prefs != self.state.prefs {
+            self.around.save(&prefs);
+            self.state.prefs = prefs;
+        }
     }
 
     /// What is known; for tests.
@@ -134,37 +210,32 @@ impl App {
                 self.around.save(&prefs);
                 self.like(ctx, *prefs);
             }
-            Machine::Quit => {
-                self.quitting = true;
-                ctx.send_viewport_cmd(ViewportCommand::Close);
-            }
+            Machine::Quit => self.visibility.quit(ctx),
             other => self.around.carry_out(&self.words, other),
         }
     }
 
-    /// Notes whether somebody looks at the window, and keeps it running when it is closed.
-    fn watch(&mut self, ctx: &Context) {
-        let (focused, closing, place) = ctx.input(|input| {
-            let viewport = input.viewport();
-            let own = !viewport.maximized.unwrap_or(false) && !viewport.minimized.unwrap_or(false);
-            let place = viewport.outer_rect.zip(viewport.inner_rect).filter(|_| own);
-            (viewport.focused.unwrap_or(true), viewport.close_requested(), place)
-        });
-        if let Some((outer, inner)) = place {
-            // Where it stood last there may be no screen any more.
-            if self.place.is_none() && ctx.input(|input| input.viewport().monitor_size).is_none() {
-                ctx.send_viewport_cmd(ViewportCommand::OuterPosition(Pos2::new(40.0, 40.0)));
-            }
-            let zoom = ctx.zoom_factor();
-            self.place = Some((outer.min * zoom, inner.size() * zoom));
-        }
-        if focused != self.state.looking {
-            let orders = self.state.act(Action::Look(focused));
+    /// Determines whether the user is looking at the window.
+    fn update_attention(&mut self, ctx: &Context) {
+        let looking = self.visibility.is_open()
+            && !self.visibility.is_asking
+            && visibility::has_focus(ctx)
+            && !self.idle.is_idle();
+        if looking != self.state.looking {
+            let orders = self.state.act(Action::Look(looking));
             self.carry_out(ctx, orders);
         }
-        if closing && !self.quitting && self.state.prefs.background && self.around.has_tray() {
-            ctx.send_viewport_cmd(ViewportCommand::CancelClose);
-            ctx.send_viewport_cmd(ViewportCommand::Visible(false));
+    }
+
+    /// Keeps the window, the tray icon and the camera watch in step with the state.
+    fn watch(&mut self, ctx: &Context) {
+        self.state.tray_missing = !self.around.has_tray();
+        self.visibility.update(ctx, self.state.prefs.background, self.around.has_tray());
+        if self.starting_hidden && !matches!(self.state.stage, Stage::Looking | Stage::Opening) {
+            self.starting_hidden = false;
+            if self.state.stage != Stage::Open {
+                self.around.notify_not_receiving(&self.words);
+            }
         }
         self.around.look_for_cameras(self.state.dialog == Some(Dialog::Add));
         self.around.show_unread(ctx, &self.words, self.state.unread());
@@ -189,15 +260,20 @@ impl App {
 impl App {
     /// Takes in what happened since the last frame.
     pub fn take_in(&mut self, ctx: &Context) {
+        // First, because it decides whether a new message notifies.
+        self.update_attention(ctx);
         while let Ok(news) = self.news.try_recv() {
+            self.backlog.observe(&news, &self.state);
             match news {
-                News::Raise => raise(ctx),
+                News::Raise(token) => self.visibility.raise(ctx, token),
                 News::LessMotion(less) => {
                     self.less_motion = less;
                     self.set_motion(ctx);
                 }
-                News::Tray(event) if self.around.at_tray(event) => {
-                    self.let_machine(ctx, Machine::Quit);
+                News::Tray(event) => {
+                    if self.around.at_tray(event) {
+                        self.visibility.quit(ctx);
+                    }
                 }
                 news => {
                     let orders = self.state.hear(news);
@@ -205,17 +281,35 @@ impl App {
                 }
             }
         }
+        let orders = self.backlog.take_ready(&self.state);
+        self.carry_out(ctx, orders);
         self.watch(ctx);
         self.write_notes(ctx);
     }
 
     /// Paints everything, and does what the person does.
     pub fn paint(&mut self, ui: &mut Ui) {
+        self.idle.record_input(ui.ctx());
+        // Before the views, so that Esc reaches the question first.
+        self.ask_about_closing(ui);
         let mut out = Vec::new();
         window::show(ui, &self.state, &self.words, now(), &mut self.memory, &mut out);
         let ctx = ui.ctx().clone();
         for action in out {
             self.act(&ctx, action);
+        }
+    }
+
+    fn ask_about_closing(&mut self, ui: &Ui) {
+        if !self.visibility.is_asking {
+            return;
+        }
+        let Some(answer) = close_prompt::show(ui, &self.words) else { return };
+        self.visibility.is_asking = false;
+        match answer {
+            Answer::KeepRunning => self.visibility.close(ui.ctx()),
+            Answer::Quit => self.visibility.quit(ui.ctx()),
+            Answer::Cancel => ui.ctx().request_repaint(),
         }
     }
 
@@ -229,13 +323,6 @@ impl App {
 
     /// Writes down what is not written yet, and ends the own node.
     pub fn close(&mut self) {
-        if let Some((place, size)) = self.place {
-            let (place, size) = (Some(place.into()), Some(size.into()));
-            let prefs = Prefs { place, size, ..self.state.prefs.clone() };
-            if prefs != self.state.prefs {
-                self.around.save(&prefs);
-            }
-        }
         if let Some(order) = self.state.write_notes() {
             self.backend.order(order);
         }
@@ -259,12 +346,6 @@ impl eframe::App for App {
     fn persist_egui_memory(&self) -> bool {
         false
     }
-}
-
-fn raise(ctx: &Context) {
-    ctx.send_viewport_cmd(ViewportCommand::Visible(true));
-    ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
-    ctx.send_viewport_cmd(ViewportCommand::Focus);
 }
 
 /// Milliseconds since 1970; 0 for a clock before that.

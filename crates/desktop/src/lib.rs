@@ -17,6 +17,7 @@ pub mod backend;
 pub mod look;
 pub mod machine;
 pub mod prefs;
+mod shell;
 mod start;
 pub mod state;
 pub mod system;

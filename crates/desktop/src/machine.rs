@@ -13,6 +13,7 @@ use crate::backend::{Tell, folder_of_profiles};
 use crate::prefs::{self, Notifications, Prefs};
 use crate::say;
 use crate::state::{About, Machine, News, PersonId, Picture};
+use crate::system::APP_NAME;
 use crate::system::autostart::Autostart;
 use crate::system::camera::{self, Camera, Fault, Watch};
 use crate::system::files::{self, Dialog, Picked};
@@ -28,6 +29,9 @@ use crate::words::Words;
 const CODE_SCALE: usize = 12;
 /// Pictures that a code is read from.
 const PICTURES: &[&str] = &["png", "jpg", "jpeg", "webp"];
+
+/// The key of the notification that no profile is open; other keys are identities.
+const NOT_RECEIVING: &str = "not-receiving";
 
 /// Notifications, tray, clipboard, camera, files.
 pub struct Surroundings {
@@ -59,8 +63,10 @@ impl Surroundings {
         tell.news(News::Autostart(autostart.as_ref().map(Autostart::is_on)));
         let clicked = tell.clone();
         let notifier = Notifier::start(move |click| {
-            clicked.news(News::Show(PersonId::new(&click.chat)));
-            clicked.news(News::Raise);
+            if click.chat != NOT_RECEIVING {
+                clicked.news(News::Show(PersonId::new(&click.chat)));
+            }
+            clicked.news(News::Raise(click.activation_token));
         });
         let asked = tell.clone();
         motion::follow(move |less| asked.news(News::LessMotion(less)));
@@ -100,7 +106,7 @@ impl Surroundings {
     pub fn at_tray(&mut self, event: tray::Event) -> bool {
         match event {
             tray::Event::Shown(shown) => self.tray_shown = shown,
-            tray::Event::Open => self.tell.news(News::Raise),
+            tray::Event::Open(token) => self.tell.news(News::Raise(token)),
             tray::Event::Pause => self.paused = !self.paused,
             tray::Event::Quit => return true,
         }
@@ -128,6 +134,19 @@ impl Surroundings {
             _ => (somebody(), say!(words, "notify-somebody").into_owned()),
         };
         self.notifier.show(who.as_str(), Note { title, text, actions: Vec::new() });
+    }
+
+    /// Reports that a hidden start got no further than a passphrase prompt or an error.
+    pub fn notify_not_receiving(&self, words: &Words) {
+        let text = say!(words, "system-not-receiving").into_owned();
+        let note = Note { title: APP_NAME.to_owned(), text, actions: Vec::new() };
+        self.notifier.show(NOT_RECEIVING, note);
+    }
+
+    /// Prepares for a new window, whose title and icon do not show the unread count yet.
+    pub fn window_opened(&mut self) {
+        self.shown = None;
+        self.notifier.withdraw(NOT_RECEIVING);
     }
 
     /// Takes back what was told of somebody.

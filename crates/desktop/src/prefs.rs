@@ -29,6 +29,8 @@ pub struct Prefs {
     pub size: Option<[f32; 2]>,
     /// Where it stood, in points.
     pub place: Option<[f32; 2]>,
+    /// The window was maximised; `size` and `place` are those from before that.
+    pub maximized: bool,
 }
 
 /// Light or dark.
@@ -86,6 +88,7 @@ impl Default for Prefs {
             background: true,
             size: None,
             place: None,
+            maximized: false,
         }
     }
 }

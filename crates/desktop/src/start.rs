@@ -4,19 +4,17 @@ use std::env;
 use std::ffi::OsString;
 use std::io::{self, Write as _};
 use std::process::ExitCode;
-use std::sync::mpsc::Receiver;
 
 use clap::Parser;
-use eframe::egui::{ViewportBuilder, vec2};
 use tortalk_client::profiles;
 
 use crate::app::{App, Options};
 use crate::backend::{Tell, folder_of_profiles};
-use crate::machine;
-use crate::prefs::Prefs;
+use crate::shell::{Shell, ShellError};
 use crate::state::News;
-use crate::system::APP_ID;
+use crate::system::notify;
 use crate::system::once::{self, Call};
+use crate::words::Words;
 
 /// A messenger for people who have no internet, or none that they trust.
 #[derive(Debug, Parser)]
@@ -52,47 +50,52 @@ pub fn run() -> ExitCode {
     let options = Options { profile, invite: args.invite, hidden: args.hidden, folder: None };
     let (tell, heard) = Tell::new();
     let called = tell.clone();
-    let on_call = move |call| {
+    let on_call = move |call, token| {
         if let Call::Link(invite) = call {
             called.news(News::Invite(invite));
         }
-        called.news(News::Raise);
+        called.news(News::Raise(token));
     };
     let call = options.invite.clone().map_or(Call::Show, Call::Link);
     // Without a profile's name there is one window for all of them.
     let folder = options.profile.clone().or_else(|| folder_of_profiles(None));
-    let first = folder.map(|folder| once::start(&folder, &call, on_call)).transpose();
+    let token = env::var("XDG_ACTIVATION_TOKEN").ok();
+    let first =
+        folder.map(|folder| once::start(&folder, &call, token.as_deref(), on_call)).transpose();
     let _guard = match first {
         Ok(Some(once::Start::Handed)) => return ExitCode::SUCCESS,
         Ok(first) => first,
         Err(error) => return fail(1, &error.to_string()),
     };
-    match open_window(options, (tell, heard)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => fail(1, &format!("no window can be opened ({error}): try `tortalk chat`")),
-    }
+    let outcome = Shell::connect().and_then(|mut shell| {
+        let mut app = App::without_window(options, (tell, heard));
+        let outcome = shell.run(&mut app);
+        app.close();
+        outcome
+    });
+    outcome.map_or_else(|error| report(&error), |()| ExitCode::SUCCESS)
 }
 
-fn open_window(options: Options, told: (Tell, Receiver<News>)) -> eframe::Result {
-    let prefs = machine::prefs_file(options.folder.as_deref())
-        .map_or_else(Prefs::default, |file| Prefs::load(&file));
-    let size = prefs.size.unwrap_or([1280.0, 860.0]);
-    let mut viewport = ViewportBuilder::default()
-        .with_title("torTalk")
-        .with_app_id(APP_ID)
-        .with_inner_size(size)
-        .with_min_inner_size(vec2(360.0, 480.0))
-        .with_icon(machine::window_icon(0))
-        .with_visible(!options.hidden);
-    if let Some(place) = prefs.place {
-        viewport = viewport.with_position(place);
-    }
-    let native = eframe::NativeOptions { viewport, ..eframe::NativeOptions::default() };
-    let new = move |cc: &eframe::CreationContext<'_>| {
-        let app: Box<dyn eframe::App> = Box::new(App::new(&cc.egui_ctx, options, told));
-        Ok(app)
+/// Explains the error on standard error and, since a start from a menu has no terminal, in a
+/// notification.
+fn report(error: &ShellError) -> ExitCode {
+    let id = match error {
+        ShellError::Display(_) => "system-no-display",
+        ShellError::NoOpenGl => "system-no-opengl",
+        ShellError::WindowLost => "system-window-lost",
     };
-    eframe::run_native("torTalk", native, Box::new(new))
+    notify::show_error(&Words::of_system().say(id));
+    let mut line = Words::of("en").say(id).into_owned();
+    if let ShellError::Display(cause) = error {
+        // winit puts its own source location before the cause.
+        let cause = cause.to_string();
+        let cause = cause
+            .strip_prefix("os error at ")
+            .and_then(|rest| rest.split_once(": "))
+            .map_or(&*cause, |(_, cause)| cause);
+        line = format!("{line} ({cause})");
+    }
+    fail(1, &format!("{line}\n`tortalk chat` works in a terminal."))
 }
 
 fn has_display() -> bool {

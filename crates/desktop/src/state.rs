@@ -103,6 +103,8 @@ pub struct State {
     pub prefs: Prefs,
     /// torTalk starts with the computer; `None` where that cannot be had.
     pub autostart: Option<bool>,
+    /// The desktop has no tray to hide in.
+    pub tray_missing: bool,
     /// The node is another program's and goes on when the window closes.
     pub node_is_shared: bool,
     /// Somebody looks at the window.

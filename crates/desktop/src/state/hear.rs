@@ -57,8 +57,8 @@ pub enum News {
     Tray(tray::Event),
     /// What the camera sees.
     Seen(Picture),
-    /// Somebody wants to see the window.
-    Raise,
+    /// Somebody wants to see the window; with an activation token if the desktop gave one.
+    Raise(Option<String>),
     /// Somebody wants to see a conversation, from a notification.
     Show(PersonId),
     /// torTalk is to end, also in the background.
@@ -177,7 +177,7 @@ impl State {
                 Vec::new()
             }
             // The window deals with these itself.
-            News::Raise | News::Tray(_) | News::LessMotion(_) => Vec::new(),
+            News::Raise(_) | News::Tray(_) | News::LessMotion(_) => Vec::new(),
             News::Dropped(file, found) => {
                 self.read_dropped(&file, found);
                 Vec::new()

@@ -1,4 +1,6 @@
 //! Starting with the desktop: a file in the folder that it reads at login.
+//!
+//! Each profile has its own entry, recognised by the `--profile` argument in its command.
 
 use std::ffi::{OsStr, OsString};
 use std::fs;
@@ -13,7 +15,9 @@ pub const HIDDEN: &str = "--hidden";
 /// The file that makes the desktop start this program.
 #[derive(Debug, Clone)]
 pub struct Autostart {
-    file: PathBuf,
+    folder: PathBuf,
+    /// The quoted arguments that select the profile; empty if none is named.
+    arguments: String,
     entry: String,
 }
 
@@ -42,18 +46,17 @@ impl Autostart {
             command.chain(arguments.iter().map(OsString::as_os_str)).map(quote).collect();
         // Such files are text: a path that is none cannot stand there.
         let command = command.ok_or(NotHere)?.join(" ");
+        let arguments = profile_arguments(&command).to_owned();
         let entry = format!(
             "[Desktop Entry]\nType=Application\nName={APP_NAME}\nIcon={APP_ID}\nExec={command}\n\
              Terminal=false\nX-GNOME-Autostart-enabled=true\n"
         );
-        Ok(Self { file: folder.join(format!("{APP_ID}.desktop")), entry })
+        Ok(Self { folder: folder.to_owned(), arguments, entry })
     }
 
     /// Whether the program starts with the desktop.
     pub fn is_on(&self) -> bool {
-        let off = ["Hidden=true", "X-GNOME-Autostart-enabled=false"];
-        fs::read_to_string(&self.file)
-            .is_ok_and(|entry| !entry.lines().any(|line| off.contains(&line.trim())))
+        self.own_entries().iter().any(|(_, entry)| is_enabled(entry))
     }
 
     /// Makes the program start with the desktop.
@@ -62,13 +65,9 @@ impl Autostart {
     ///
     /// What the system says when the file cannot be written.
     pub fn turn_on(&self) -> io::Result<()> {
-        if let Some(folder) = self.file.parent() {
-            fs::create_dir_all(folder)?;
-        }
-        // Whole or not at all: half a file is one that the desktop cannot read.
-        let new = self.file.with_extension("new");
-        fs::write(&new, &self.entry)?;
-        fs::rename(&new, &self.file)
+        fs::create_dir_all(&self.folder)?;
+        let own = self.own_entries().into_iter().next();
+        self.write(&own.map_or_else(|| self.unused_file(), |(file, _)| file))
     }
 
     /// Makes the program stay away until it is called.
@@ -77,10 +76,7 @@ impl Autostart {
     ///
     /// What the system says when the file cannot be removed.
     pub fn turn_off(&self) -> io::Result<()> {
-        match fs::remove_file(&self.file) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-            _ => Ok(()),
-        }
+        self.own_entries().into_iter().try_for_each(|(file, _)| fs::remove_file(file))
     }
 
     /// At each start: if it is on for a program that has moved since, it is
@@ -90,9 +86,65 @@ impl Autostart {
     ///
     /// What the system says when the file cannot be written.
     pub fn follow(&self) -> io::Result<()> {
-        let same = fs::read_to_string(&self.file).is_ok_and(|entry| entry == self.entry);
-        if self.is_on() && !same { self.turn_on() } else { Ok(()) }
+        for (file, entry) in self.own_entries() {
+            // A second copy of the program must not take over the entry of one that still exists.
+            if is_enabled(&entry) && program(&entry).is_some_and(|program| !program.exists()) {
+                self.write(&file)?;
+            }
+        }
+        Ok(())
     }
+
+    /// The paths and contents of the entries that start this profile.
+    fn own_entries(&self) -> Vec<(PathBuf, String)> {
+        let files = fs::read_dir(&self.folder).into_iter().flatten().flatten();
+        let read = |file: fs::DirEntry| {
+            let name = file.file_name().into_string().ok()?;
+            name.strip_prefix(APP_ID)?.strip_suffix(".desktop")?;
+            let entry = fs::read_to_string(file.path()).ok()?;
+            let is_own = profile_arguments(command(&entry).unwrap_or_default()) == self.arguments;
+            is_own.then(|| (file.path(), entry))
+        };
+        files.filter_map(read).collect()
+    }
+
+    fn unused_file(&self) -> PathBuf {
+        let mut file = self.folder.join(format!("{APP_ID}.desktop"));
+        let mut number = 1;
+        while file.exists() {
+            number += 1;
+            file.set_file_name(format!("{APP_ID}-{number}.desktop"));
+        }
+        file
+    }
+
+    fn write(&self, file: &Path) -> io::Result<()> {
+        // Whole or not at all: half a file is one that the desktop cannot read.
+        let new = file.with_extension("new");
+        fs::write(&new, &self.entry)?;
+        fs::rename(&new, file)
+    }
+}
+
+fn is_enabled(entry: &str) -> bool {
+    let off = ["Hidden=true", "X-GNOME-Autostart-enabled=false"];
+    !entry.lines().any(|line| off.contains(&line.trim()))
+}
+
+fn command(entry: &str) -> Option<&str> {
+    entry.lines().find_map(|line| line.strip_prefix("Exec="))
+}
+
+/// The end of a command, from `--profile` on.
+fn profile_arguments(command: &str) -> &str {
+    command.find("--profile").map_or("", |start| &command[start..])
+}
+
+/// The program of an entry that this module wrote; the inverse of [`quote`].
+fn program(entry: &str) -> Option<PathBuf> {
+    let (quoted, _) = command(entry)?.strip_prefix('"')?.split_once(&format!("\" \"{HIDDEN}\""))?;
+    let parts = quoted.split(r"\\\\").map(|part| part.replace(r"\\", "").replace("%%", "%"));
+    Some(parts.collect::<Vec<_>>().join(r"\").into())
 }
 
 fn config_folder() -> Option<PathBuf> {

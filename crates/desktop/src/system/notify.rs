@@ -21,6 +21,8 @@ const ANSWER_MAX: Duration = Duration::from_secs(5);
 /// What people read of a message before they open it; services that are given
 /// much more become slow.
 const TEXT_CHARS_MAX: usize = 240;
+/// The sound for a new chat message in the freedesktop.org sound naming specification.
+const SOUND: &str = "message-new-instant";
 /// What services call a click beside the buttons.
 const BODY: &str = "default";
 /// Why a notification is gone: nobody looked at it in time. Many desktops keep
@@ -45,6 +47,8 @@ pub struct Click {
     pub chat: String,
     /// The button; `None` beside the buttons.
     pub action: Option<String>,
+    /// Lets a window take the focus because of this click.
+    pub activation_token: Option<String>,
 }
 
 /// The notifications of this program. They are withdrawn when it is dropped.
@@ -83,9 +87,24 @@ impl Drop for Notifier {
     }
 }
 
+/// Shows an error that stays after the process has exited. Blocks until the service answers.
+pub fn show_error(text: &str) {
+    let show = async {
+        let service = connection::Builder::session()?.method_timeout(ANSWER_MAX).build().await?;
+        let hints = HashMap::from([("desktop-entry", Value::from(APP_ID))]);
+        let actions: &[&str] = &[];
+        let whole = (APP_NAME, 0_u32, APP_ID, APP_NAME, text, actions, hints, -1_i32);
+        call(&service, "Notify", &whole).await
+    };
+    if let Err(error) = block_on(show) {
+        tracing::info!(%error, "this desktop shows no notifications");
+    }
+}
+
 enum Order {
     Show { chat: String, note: Note },
     Withdraw { chat: String },
+    Token { id: u32, token: String },
     Clicked { id: u32, action: String },
     Gone { id: u32 },
     Lost,
@@ -97,6 +116,8 @@ struct Worker<F> {
     service: Option<Connection>,
     /// The service's number of what is shown for each chat.
     shown: BTreeMap<String, u32>,
+    /// The activation token that the service sends just before it reports a click.
+    token: Option<(u32, String)>,
     /// Whether the log says already that there is no service.
     told: bool,
     on_click: F,
@@ -104,7 +125,7 @@ struct Worker<F> {
 
 impl<F: Fn(Click)> Worker<F> {
     const fn new(orders: Sender<Order>, on_click: F) -> Self {
-        Self { orders, service: None, shown: BTreeMap::new(), told: false, on_click }
+        Self { orders, service: None, shown: BTreeMap::new(), token: None, told: false, on_click }
     }
 
     fn run(mut self, orders: impl IntoIterator<Item = Order>) {
@@ -126,10 +147,13 @@ impl<F: Fn(Click)> Worker<F> {
                         self.close(id);
                     }
                 }
+                Order::Token { id, token } => self.token = Some((id, token)),
                 Order::Clicked { id, action } => {
+                    let token = self.token.take().filter(|(token_id, _)| *token_id == id);
+                    let activation_token = token.map(|(_, token)| token);
                     if let Some(chat) = self.chat(id) {
                         let action = (action != BODY).then_some(action);
-                        (self.on_click)(Click { chat, action });
+                        (self.on_click)(Click { chat, action, activation_token });
                     }
                 }
                 Order::Gone { id } => {
@@ -168,6 +192,7 @@ impl<F: Fn(Click)> Worker<F> {
         let hints = HashMap::from([
             ("desktop-entry", Value::from(APP_ID)),
             ("category", Value::from("im.received")),
+            ("sound-name", Value::from(SOUND)),
         ]);
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
         let title = line(&note.title);
@@ -221,6 +246,10 @@ async fn connect(orders: Sender<Order>) -> zbus::Result<Connection> {
 fn understand(signal: &Message) -> Option<Order> {
     let header = signal.header();
     match header.member()?.as_str() {
+        "ActivationToken" => {
+            let (id, token) = signal.body().deserialize().ok()?;
+            Some(Order::Token { id, token })
+        }
         "ActionInvoked" => {
             let (id, action) = signal.body().deserialize().ok()?;
             Some(Order::Clicked { id, action })

@@ -65,6 +65,7 @@ pub enum OnceError {
 /// has it. That waits for an answer, a few seconds at most: it comes before there
 /// is a window.
 ///
+/// `token` is this start's activation token, with which the other window may take the focus.
 /// `on_call` is called on another thread.
 ///
 /// # Errors
@@ -73,7 +74,8 @@ pub enum OnceError {
 pub fn start(
     dir: &Path,
     call: &Call,
-    on_call: impl Fn(Call) + Send + 'static,
+    token: Option<&str>,
+    on_call: impl Fn(Call, Option<String>) + Send + 'static,
 ) -> Result<Start, OnceError> {
     let at = |path: PathBuf| move |error| OnceError::Io { path, error };
     fs::create_dir_all(dir).map_err(at(dir.into()))?;
@@ -93,7 +95,7 @@ pub fn start(
             Err(TryLockError::Error(error)) => return Err(at(lock_path)(error)),
             Err(TryLockError::WouldBlock) => {}
         }
-        match hand_over(dir, call) {
+        match hand_over(dir, call, token) {
             Ok(()) => return Ok(Start::Handed),
             // It has only just begun, or is about to end.
             Err(_) if began.elapsed() < ANSWER_MAX => thread::sleep(LOOK_AGAIN),
@@ -112,7 +114,11 @@ pub struct First {
 impl First {
     /// The caller holds the lock: a socket that is already there was left behind
     /// by a program that was killed.
-    fn listen(dir: &Path, lock: File, on_call: impl Fn(Call) + Send + 'static) -> io::Result<Self> {
+    fn listen(
+        dir: &Path,
+        lock: File,
+        on_call: impl Fn(Call, Option<String>) + Send + 'static,
+    ) -> io::Result<Self> {
         let socket = SocketPath::in_folder(dir, SOCKET_FILE)?;
         match fs::remove_file(socket.path()) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
@@ -128,7 +134,7 @@ impl First {
                     break;
                 }
                 match caller.and_then(|caller| take(&caller)) {
-                    Ok(call) => on_call(call),
+                    Ok((call, token)) => on_call(call, token),
                     Err(error) => {
                         tracing::debug!(%error, "a call to the window was not understood");
                         // Too many open files, perhaps: that ends by itself.
@@ -152,21 +158,27 @@ impl Drop for First {
 }
 
 /// Takes one call, and says so.
-fn take(caller: &UnixStream) -> io::Result<Call> {
+fn take(caller: &UnixStream) -> io::Result<(Call, Option<String>)> {
     caller.set_read_timeout(Some(ANSWER_MAX))?;
     let mut line = String::new();
-    BufReader::new(caller.take(CALL_BYTES_MAX)).read_line(&mut line)?;
+    let mut reader = BufReader::new(caller.take(CALL_BYTES_MAX));
+    reader.read_line(&mut line)?;
     let call = Call::parse(&line).ok_or(io::ErrorKind::InvalidData)?;
+    // The token is optional, so only what arrived together with the call is considered.
+    let rest = str::from_utf8(reader.buffer()).unwrap_or_default();
+    let token = rest.strip_prefix("token ").and_then(|rest| rest.strip_suffix('\n'));
     let mut caller = caller;
     caller.write_all(TAKEN)?;
-    Ok(call)
+    Ok((call, token.map(str::to_owned)))
 }
 
-fn hand_over(dir: &Path, call: &Call) -> io::Result<()> {
+fn hand_over(dir: &Path, call: &Call, token: Option<&str>) -> io::Result<()> {
     let socket = SocketPath::in_folder(dir, SOCKET_FILE)?;
     let mut window = UnixStream::connect(socket.path())?;
     window.set_read_timeout(Some(ANSWER_MAX))?;
-    window.write_all(call.line().as_bytes())?;
+    // A second line, which earlier versions ignore.
+    let token = token.map(|token| format!("token {token}\n")).unwrap_or_default();
+    window.write_all((call.line() + &token).as_bytes())?;
     let mut answer = [0; TAKEN.len()];
     window.read_exact(&mut answer)?;
     if answer == *TAKEN { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }

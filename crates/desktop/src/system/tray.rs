@@ -42,13 +42,13 @@ pub struct Look {
 }
 
 /// What happened at the tray.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Event {
     /// The icon is there for people to see, or not (any more). Comes once soon
     /// after the start, and whenever it changes.
     Shown(bool),
-    /// Somebody wants to see the window.
-    Open,
+    /// Somebody wants to see the window; with an activation token if the tray gave one.
+    Open(Option<String>),
     /// Somebody wants notifications paused, or back.
     Pause,
     /// Somebody wants the program to end.
@@ -171,12 +171,12 @@ impl ksni::Tray for Item {
     }
 
     fn activate(&mut self, _x: i32, _y: i32) {
-        (self.on_event)(Event::Open);
+        (self.on_event)(open_event());
     }
 
     fn menu(&self) -> Vec<MenuItem<Self>> {
-        let entry = |words: &str, event| {
-            let activate = Box::new(move |item: &mut Self| (item.on_event)(event));
+        let entry = |words: &str, event: fn() -> Event| {
+            let activate = Box::new(move |item: &mut Self| (item.on_event)(event()));
             StandardItem { label: label(words), activate, ..StandardItem::default() }.into()
         };
         let pause = CheckmarkItem {
@@ -186,10 +186,10 @@ impl ksni::Tray for Item {
             ..CheckmarkItem::default()
         };
         vec![
-            entry(&self.look.open, Event::Open),
+            entry(&self.look.open, open_event),
             pause.into(),
             MenuItem::Separator,
-            entry(&self.look.quit, Event::Quit),
+            entry(&self.look.quit, || Event::Quit),
         ]
     }
 
@@ -202,6 +202,11 @@ impl ksni::Tray for Item {
         // It may come back.
         true
     }
+}
+
+/// Must be called from a click handler, where ksni provides the token.
+fn open_event() -> Event {
+    Event::Open(ksni::current_xdg_activation_token())
 }
 
 /// Words in a menu, where one underscore would mark a key.

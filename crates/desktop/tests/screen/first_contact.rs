@@ -11,7 +11,9 @@ fn two_windows_find_each_other_and_talk() {
     let start = |profile, name: &str| {
         let app = desktop.launch(profile);
         app.wait_for_focus("Your name");
-        app.type_text(&format!("{name}\n"));
+        app.type_text(name);
+        app.wait_for_value("Your name", name);
+        app.key("Return");
         app.wait_for("Add somebody");
         app
     };

@@ -5,6 +5,12 @@
 #![forbid(unsafe_code)]
 #![cfg(target_os = "linux")]
 
+mod autostart;
+mod background;
 mod features;
 mod first_contact;
 mod harness;
+mod notifications;
+mod placement;
+mod start_errors;
+mod wayland;

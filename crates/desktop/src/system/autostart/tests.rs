@@ -8,6 +8,10 @@ fn entry(folder: &Path, program: &str) -> Autostart {
     Autostart::new(folder, Path::new(program), &arguments).expect("text")
 }
 
+fn file(folder: &Path) -> PathBuf {
+    folder.join(format!("{APP_ID}.desktop"))
+}
+
 #[test]
 fn it_is_on_after_it_was_turned_on() {
     let dir = tempfile::tempdir().expect("a folder");
@@ -18,17 +22,28 @@ fn it_is_on_after_it_was_turned_on() {
     here.turn_on().expect("our own folder");
     assert!(here.is_on());
 
-    let text = fs::read_to_string(&here.file).expect("written");
+    let text = fs::read_to_string(file(&folder)).expect("written");
     let command =
         r#"Exec="/opt/tor talk/tortalk-desktop" "--hidden" "--profile" "a b%%\\$\\"\\\\""#;
     assert!(text.lines().any(|line| line == command), "{text}");
-    let validated = Command::new("desktop-file-validate").arg(&here.file).output();
+    let validated = Command::new("desktop-file-validate").arg(file(&folder)).output();
     if let Some(output) = test::started("desktop-file-validate", validated) {
         assert!(output.status.success() && output.stdout.is_empty(), "{output:?}");
     }
 
     here.turn_off().expect("our own file");
     assert!(!here.is_on() && fs::read_dir(folder).expect("there").next().is_none());
+}
+
+#[test]
+fn a_program_that_still_exists_keeps_its_entry() {
+    let dir = tempfile::tempdir().expect("a folder");
+    let installed = dir.path().join("a\\\"b $%%`");
+    fs::write(&installed, "").expect("our own folder");
+    let old = entry(dir.path(), installed.to_str().expect("text"));
+    old.turn_on().expect("our own folder");
+    entry(dir.path(), "/second/copy").follow().expect("nothing to do");
+    assert_eq!(fs::read_to_string(file(dir.path())).expect("there"), old.entry);
 }
 
 #[test]
@@ -39,12 +54,12 @@ fn a_program_that_has_moved_is_followed() {
     assert!(!new.is_on());
     old.turn_on().expect("our own folder");
     new.follow().expect("our own folder");
-    assert!(fs::read_to_string(&new.file).expect("there").contains("\"/new/place\""));
+    assert!(fs::read_to_string(file(dir.path())).expect("there").contains("\"/new/place\""));
 
     // What somebody turned off in the desktop's settings stays off.
     let off = new.entry.clone() + "Hidden=true\n";
-    fs::write(&new.file, &off).expect("our own file");
+    fs::write(file(dir.path()), &off).expect("our own file");
     old.follow().expect("nothing to do");
     assert!(!old.is_on());
-    assert_eq!(fs::read_to_string(&new.file).expect("there"), off);
+    assert_eq!(fs::read_to_string(file(dir.path())).expect("there"), off);
 }

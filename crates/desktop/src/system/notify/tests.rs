@@ -100,9 +100,14 @@ fn each_chat_has_one_and_a_click_tells_which() {
     };
     signal("ActionInvoked", 7, "default");
     signal("ActionInvoked", 2, "default");
-    assert_eq!(next(&clicked), Click { chat: "carol".into(), action: None });
+    assert_eq!(
+        next(&clicked),
+        Click { chat: "carol".into(), action: None, activation_token: None }
+    );
+    signal("ActivationToken", 1, "token");
     signal("ActionInvoked", 1, "mute");
-    assert_eq!(next(&clicked), Click { chat: "bob".into(), action: Some("mute".into()) });
+    let (action, activation_token) = (Some("mute".into()), Some("token".into()));
+    assert_eq!(next(&clicked), Click { chat: "bob".into(), action, activation_token });
 
     notifier.withdraw("dave");
     notifier.withdraw("bob");

@@ -4,17 +4,17 @@ use super::*;
 
 fn first(dir: &Path, call: &Call) -> (First, Receiver<Call>) {
     let (calls, received) = mpsc::channel();
-    let on_call = move |call| {
+    let on_call = move |call, _| {
         let _test_over = calls.send(call);
     };
-    match start(dir, call, on_call).expect("a folder of our own") {
+    match start(dir, call, None, on_call).expect("a folder of our own") {
         Start::First(first) => (first, received),
         Start::Handed => panic!("there is no other"),
     }
 }
 
 fn hands_over(dir: &Path, call: &Call) -> bool {
-    matches!(start(dir, call, |_| {}).expect("the first one answers"), Start::Handed)
+    matches!(start(dir, call, None, |_, _| {}).expect("the first one answers"), Start::Handed)
 }
 
 fn next(received: &Receiver<Call>) -> Call {
@@ -60,7 +60,7 @@ fn a_deep_folder_is_no_hindrance() {
 fn of_many_starts_at_one_time_one_is_the_first() {
     let dir = tempfile::tempdir().expect("a folder");
     let starts: Vec<_> = thread::scope(|scope| {
-        let start = || start(dir.path(), &Call::Show, |_| {}).expect("all end well");
+        let start = || start(dir.path(), &Call::Show, None, |_, _| {}).expect("all end well");
         let running: Vec<_> = (0..8).map(|_| scope.spawn(start)).collect();
         running.into_iter().map(|start| start.join().expect("no panic")).collect()
     });

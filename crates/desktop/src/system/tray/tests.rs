@@ -65,7 +65,7 @@ fn the_icon_comes_with_the_tray() {
     let (path, name) = ("/StatusNotifierItem", Some("org.kde.StatusNotifierItem"));
     let click = bus.call_method(Some(&*item), path, name, "Activate", &(0, 0));
     block_on(click).expect("the item is there");
-    assert_eq!(next(&happened), Event::Open);
+    assert_eq!(next(&happened), Event::Open(None));
 
     tray.show(look(Mark::Unread));
     let waited = std::time::Instant::now();

@@ -118,7 +118,11 @@ fn autostart(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
 
 fn background(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let mut on = desk.scene.state.prefs.background;
-    let means = desk.scene.words.say("settings-background-means");
+    let means = desk.scene.words.say(match (on, desk.scene.state.tray_missing) {
+        (false, _) => "system-background-off",
+        (true, true) => "system-background-no-tray",
+        (true, false) => "settings-background-means",
+    });
     if on_off(ui, &desk.scene.words.say(Part::Background.title()), &means, &mut on) {
         like(desk, Part::Background, |prefs| prefs.background = on);
     }

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, DirBuilder, File};
-use std::os::unix::fs::{DirBuilderExt as _, symlink};
+use std::os::unix::fs::{DirBuilderExt as _, chown, symlink};
+use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::{Condvar, Mutex, PoisonError};
@@ -17,6 +18,8 @@ use super::{App, Notifications, Profile, TIMEOUT, TrayHost, wait_eq, wait_until}
 
 /// Software rendering is expensive: more sessions than this starve each other on two cores.
 const SESSIONS_MAX: usize = 2;
+/// User and group id of `nobody`.
+const NOBODY: u32 = 65534;
 const HARNESS_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/screen/harness");
 
 /// An X11 selection.
@@ -46,6 +49,14 @@ impl Desktop {
     pub(crate) fn with_screen(width: u32, height: u32) -> Self {
         let mut session = Session::new();
         session.start_x11(width, height);
+        Self { reader: session.start_accessibility(), session }
+    }
+
+    /// A Wayland session under headless sway. The X11 helpers for windows, input and selections
+    /// do not work in it; use `swaymsg`.
+    pub(crate) fn wayland() -> Self {
+        let mut session = Session::new();
+        session.start_wayland();
         Self { reader: session.start_accessibility(), session }
     }
 
@@ -158,6 +169,8 @@ struct Session {
     servers: Vec<Process>,
     env: BTreeMap<&'static str, OsString>,
     dir: TempDir,
+    /// Separate from `dir`, because the compositor may run as another user.
+    compositor_dir: Option<TempDir>,
     _slot: Slot,
 }
 
@@ -186,7 +199,7 @@ impl Session {
             // Xvfb reports an arbitrary physical size, from which winit would derive a scale.
             ("WINIT_X11_SCALE_FACTOR", "1".into()),
         ]);
-        let mut session = Self { servers: Vec::new(), env, dir, _slot: slot };
+        let mut session = Self { servers: Vec::new(), env, dir, compositor_dir: None, _slot: slot };
         let mut bus = session.command("dbus-daemon");
         bus.arg(format!("--config-file={HARNESS_DIR}/session.conf"));
         let (bus, address) =
@@ -209,6 +222,28 @@ impl Session {
         openbox.args(["--startup", "touch ../openbox-ready"]);
         self.servers.push(Process::server(&mut openbox));
         wait_until("the window manager", || ready.exists());
+    }
+
+    fn start_wayland(&mut self) {
+        let dir = self.compositor_dir.insert(tempfile::tempdir().expect("a folder")).path();
+        let (config, ipc, display) = (dir.join("config"), dir.join("ipc"), dir.join("wayland-1"));
+        let settings = "xwayland disable\nswaybg_command -\noutput * resolution 1280x860\n";
+        fs::write(&config, settings).expect("the folder is writable");
+        let mut sway = Command::new("sway");
+        sway.env_clear().env("PATH", &self.env["PATH"]).current_dir(dir).stdin(Stdio::null());
+        sway.envs([("WLR_BACKENDS", "headless"), ("WLR_RENDERER", "pixman")]);
+        sway.env("XDG_RUNTIME_DIR", dir).env("SWAYSOCK", &ipc).arg("--config").arg(&config);
+        // Sway must run as an unprivileged user.
+        if rustix::process::geteuid().is_root() {
+            for path in [dir, &config] {
+                chown(path, Some(NOBODY), Some(NOBODY)).expect("root may change owners");
+            }
+            sway.uid(NOBODY).gid(NOBODY);
+        }
+        self.servers.push(Process::server(&mut sway));
+        self.env.extend([("SWAYSOCK", ipc.into()), ("WAYLAND_DISPLAY", display.into())]);
+        let version = || output(self.command("swaymsg").args(["-t", "get_version"]));
+        wait_until("the compositor", || version().is_some());
     }
 
     fn start_accessibility(&mut self) -> ScreenReader {

@@ -1,0 +1,11 @@
+# model-translated
+
+system-close-title = هل تريد إبقاء torTalk قيد التشغيل؟
+system-close-text = لا توجد منطقة إشعارات في سطح المكتب هذا، لذا لن تظهر أيقونة تدل على أن torTalk يعمل. شغّله مرة أخرى لاستعادة النافذة. إذا أنهيته، تنتظر الرسائل حتى التشغيل التالي.
+system-close-keep = إبقاؤه قيد التشغيل
+system-background-off = إغلاق النافذة ينهي torTalk.
+system-background-no-tray = لا توجد منطقة إشعارات في سطح المكتب هذا، لذا تُسأل عند إغلاق النافذة عن مواصلة التشغيل.
+system-not-receiving = لا يمكن أن تصل الرسائل بعد. افتح torTalk للمتابعة.
+system-no-opengl = يحتاج torTalk إلى OpenGL 2.0 أو أحدث وتعذّر تشغيله. ثبّت برنامج تشغيل الرسوميات أو هذه الحزم. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
+system-no-display = يتعذّر على torTalk الاتصال بالشاشة. تأكد من أن جلسة سطح المكتب تعمل وأن هذه الحزم مثبّتة. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.
+system-window-lost = انتهى torTalk لتعذّر رسم نافذته. شغّله مرة أخرى.

@@ -1,0 +1,18 @@
+# Closing, running in the background, and errors from the desktop.
+
+# Asked when the window is closed on a desktop without a tray.
+system-close-title = Keep torTalk running?
+system-close-text = This desktop has no tray, so no icon will show that torTalk is running. Start it again to get the window back. If you quit, messages wait until the next start.
+system-close-keep = Keep running
+
+# Below the switch for running in the background.
+system-background-off = Closing the window quits torTalk.
+system-background-no-tray = This desktop has no tray, so closing the window asks whether to keep running.
+
+# A notification after a hidden start, when the profile needs a passphrase or does not open.
+system-not-receiving = No messages can arrive yet. Open torTalk to continue.
+
+# Errors at start-up. Package names are not translated.
+system-no-opengl = torTalk needs OpenGL 2.0 or newer and could not start it. Install your graphics driver or these packages. Debian, Ubuntu: libgl1 libegl1 libgl1-mesa-dri. Fedora: mesa-libGL mesa-libEGL mesa-dri-drivers.
+system-no-display = torTalk cannot connect to the display. Check that a desktop session is running and that these packages are installed. Debian, Ubuntu: libx11-xcb1 libxcursor1 libxi6 libxkbcommon-x11-0 libwayland-client0 libwayland-egl1.
+system-window-lost = torTalk has quit because its window could no longer be drawn. Start it again.

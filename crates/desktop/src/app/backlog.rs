@@ -1,0 +1,165 @@
+//! Notifications for what arrives while the app is still loading.
+//!
+//! The node receives messages as soon as it starts. The earliest come before the app has
+//! subscribed to events, and show only in the list of chats; later ones come before the app
+//! knows their sender's name or whether that contact is muted.
+
+use std::collections::BTreeMap;
+
+use tortalk_node::control::event::NodeEvent;
+use tortalk_node::control::protocol::{MessageLine, RequestedLine, Response};
+
+use crate::state::{News, Order, PersonId, State, Why};
+
+/// Messages and contact requests that have not been notified yet.
+#[derive(Default)]
+pub(super) struct Backlog {
+    /// Milliseconds since 1970. Anything stored earlier belongs to a previous run.
+    started_at: u64,
+    /// The newest row of each contact that was notified or is in `messages`.
+    newest_row: BTreeMap<PersonId, u64>,
+    /// The storage time of the newest contact request that was notified or is in `requests`.
+    newest_request: u64,
+    messages: BTreeMap<PersonId, String>,
+    requests: Vec<PersonId>,
+    knows_muted: bool,
+}
+
+impl Backlog {
+    pub(super) fn new(started_at: u64) -> Self {
+        Self { started_at, ..Self::default() }
+    }
+
+    /// Inspects `news` before `state` handles it.
+    pub(super) fn observe(&mut self, news: &News, state: &State) {
+        match news {
+            News::Opened { .. } => self.knows_muted = false,
+            News::Answer(Why::Notes, _) => self.knows_muted = true,
+            News::Answer(_, Ok(Response::Chats { chats })) => {
+                chats.iter().for_each(|chat| self.add_message(&chat.last));
+            }
+            News::Answer(_, Ok(Response::Requests { requests })) => self.add_requests(requests),
+            News::Event(line) => match &line.event {
+                NodeEvent::Received { message } => {
+                    self.add_message(message);
+                    // The state notifies of messages from contacts that it knows.
+                    let who = PersonId::new(&message.identity);
+                    if state.people.contains_key(&who) {
+                        self.messages.remove(&who);
+                    }
+                }
+                NodeEvent::ContactRequest { request } => {
+                    self.newest_request = self.newest_request.max(request.stored_at);
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    /// The notifications that can be shown now.
+    pub(super) fn take_ready(&mut self, state: &State) -> Vec<Order> {
+        let unnamed = |who| Order::Notify { who, name: String::new(), text: String::new() };
+        let mut orders: Vec<Order> = self.requests.drain(..).map(unnamed).collect();
+        if !self.knows_muted {
+            return orders;
+        }
+        self.messages.retain(|who, text| {
+            let Some(person) = state.people.get(who) else { return true };
+            let is_in_view = state.looking && state.open_chat() == Some(who);
+            if !is_in_view && !state.notes.is_muted(who) {
+                let (who, name, text) = (who.clone(), person.name.clone(), std::mem::take(text));
+                orders.push(Order::Notify { who, name, text });
+            }
+            false
+        });
+        orders
+    }
+
+    fn add_message(&mut self, message: &MessageLine) {
+        if message.read != Some(false) || message.request || message.stored_at < self.started_at {
+            return;
+        }
+        let who = PersonId::new(&message.identity);
+        if self.newest_row.get(&who).is_none_or(|row| *row < message.row) {
+            self.newest_row.insert(who.clone(), message.row);
+            self.messages.insert(who, message.text.clone().unwrap_or_default());
+        }
+    }
+
+    fn add_requests(&mut self, requests: &[RequestedLine]) {
+        let since = self.started_at.max(self.newest_request + 1);
+        for request in requests.iter().filter(|request| request.stored_at >= since) {
+            self.newest_request = self.newest_request.max(request.stored_at);
+            self.requests.push(PersonId::new(&request.identity));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, from_value, json};
+
+    use super::*;
+
+    const STARTED_AT: u64 = 1000;
+
+    /// Feeds answers to a fresh state and returns the identities that were notified.
+    fn notified(answers: Vec<(Why, Response)>) -> Vec<String> {
+        let (mut backlog, mut state) = (Backlog::new(STARTED_AT), State::default());
+        let mut all = Vec::new();
+        for (why, response) in answers {
+            let news = News::Answer(why, Ok(response));
+            backlog.observe(&news, &state);
+            state.hear(news);
+            for order in backlog.take_ready(&state) {
+                let Order::Notify { who, .. } = order else { panic!("not a notification") };
+                all.push(who.as_str().to_owned());
+            }
+        }
+        all
+    }
+
+    fn chat(who: &str, stored_at: u64) -> Value {
+        json!({ "identity": who, "last": {
+            "row": stored_at, "message_id": who, "direction": "in", "identity": who, "name": who,
+            "text": "hi", "sent_at": 1, "stored_at": stored_at, "read": false,
+        }})
+    }
+
+    fn contact(who: &str) -> Value {
+        json!({
+            "identity": who, "name": who, "standing": "accepted", "verified": false,
+            "has_card": true, "linked": true, "unread": 1, "added_at": 1,
+        })
+    }
+
+    #[test]
+    fn a_message_without_an_event_is_notified_once_unless_it_is_old_or_muted() {
+        let chats = json!([chat("new", 1001), chat("old", 999), chat("muted", 1002)]);
+        let chats = (Why::Chats, Response::Chats { chats: from_value(chats).expect("chats") });
+        let contacts = from_value(json!(["new", "old", "muted"].map(contact))).expect("contacts");
+        let mut notes = crate::state::Notes::default();
+        notes.muted.insert("muted".to_owned());
+        let answers = vec![
+            chats.clone(),
+            (Why::Contacts, Response::Contacts { contacts }),
+            (Why::Notes, Response::Kept { text: Some(notes.to_text()) }),
+            chats,
+        ];
+        assert_eq!(notified(answers), ["new"]);
+    }
+
+    #[test]
+    fn a_contact_request_without_an_event_is_notified_once_unless_it_is_old() {
+        let request = |(who, stored_at): (&str, u64)| {
+            json!({
+                "identity": who, "own_name": who, "text": "", "sent_at": 1,
+                "stored_at": stored_at, "from": "link",
+            })
+        };
+        let requests = from_value(json!([("new", 1001), ("old", 999)].map(request)));
+        let answer = (Why::Requests, Response::Requests { requests: requests.expect("requests") });
+        assert_eq!(notified(vec![answer.clone(), answer]), ["new"]);
+    }
+}

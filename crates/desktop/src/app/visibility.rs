@@ -1,0 +1,137 @@
+//! Decides when the app has a window: closing, hiding in the tray and raising.
+
+use std::time::{Duration, Instant};
+
+use eframe::egui::{Context, ViewportCommand};
+
+/// A hidden app waits this long for a tray, which starts late at login and may restart.
+const TRAY_GRACE: Duration = Duration::from_secs(5);
+
+/// The way to bring an existing window to the front.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Raising {
+    /// By a request to the window manager.
+    InPlace,
+    /// By replacing the window: on Wayland winit can activate only a new one.
+    ByReopening,
+}
+
+/// A request to open a window.
+#[derive(Default)]
+pub(crate) struct WindowRequest {
+    /// Lets the window take the focus (xdg-activation, X11 startup notification).
+    pub(crate) activation_token: Option<String>,
+    pub(crate) minimized: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Window {
+    Open(Raising),
+    Closing,
+    Absent,
+}
+
+/// The state of the window, as far as it outlives one.
+pub(super) struct Visibility {
+    window: Window,
+    request: Option<WindowRequest>,
+    /// The app was hidden on the assumption that a tray icon shows it is running.
+    relies_on_tray: bool,
+    tray_missing_since: Option<Instant>,
+    /// The user closed the window on a desktop without a tray and is asked what to do.
+    pub(super) is_asking: bool,
+    pub(super) is_quitting: bool,
+}
+
+impl Visibility {
+    pub(super) fn new(hidden: bool) -> Self {
+        Self {
+            window: Window::Absent,
+            request: (!hidden).then(WindowRequest::default),
+            relies_on_tray: hidden,
+            tray_missing_since: None,
+            is_asking: false,
+            is_quitting: false,
+        }
+    }
+
+    pub(super) fn opened(&mut self, raising: Raising) {
+        self.window = Window::Open(raising);
+        self.request = None;
+        self.relies_on_tray = false;
+    }
+
+    pub(super) const fn closed(&mut self) {
+        self.window = Window::Absent;
+    }
+
+    pub(super) const fn is_open(&self) -> bool {
+        matches!(self.window, Window::Open(_))
+    }
+
+    /// True if there is no window and none is about to open.
+    pub(super) fn is_hidden(&self) -> bool {
+        self.window == Window::Absent && self.request.is_none()
+    }
+
+    pub(super) const fn take_request(&mut self) -> Option<WindowRequest> {
+        self.request.take()
+    }
+
+    /// Shows the window and gives it the focus.
+    pub(super) fn raise(&mut self, ctx: &Context, activation_token: Option<String>) {
+        match self.window {
+            Window::Open(Raising::InPlace) => {
+                ctx.send_viewport_cmd(ViewportCommand::Minimized(false));
+                ctx.send_viewport_cmd(ViewportCommand::Focus);
+            }
+            Window::Open(Raising::ByReopening) if has_focus(ctx) => {}
+            _ => {
+                self.request = Some(WindowRequest { activation_token, minimized: false });
+                self.close(ctx);
+            }
+        }
+    }
+
+    /// Closes the window and keeps running.
+    pub(super) fn close(&mut self, ctx: &Context) {
+        if self.is_open() {
+            self.window = Window::Closing;
+            ctx.send_viewport_cmd(ViewportCommand::Close);
+        }
+    }
+
+    pub(super) fn quit(&mut self, ctx: &Context) {
+        self.is_quitting = true;
+        self.close(ctx);
+    }
+
+    /// Handles the window's close button and a missing tray.
+    pub(super) fn update(&mut self, ctx: &Context, keep_running: bool, has_tray: bool) {
+        if self.is_open() && ctx.input(|input| input.viewport().close_requested()) {
+            self.is_asking = keep_running && !has_tray;
+            if self.is_asking {
+                ctx.send_viewport_cmd(ViewportCommand::CancelClose);
+                // It may have been closed from the taskbar while minimised.
+                self.raise(ctx, None);
+            } else {
+                self.window = Window::Closing;
+                self.is_quitting = !keep_running;
+                self.relies_on_tray = true;
+            }
+        }
+        if has_tray || !self.relies_on_tray || !self.is_hidden() {
+            self.tray_missing_since = None;
+            return;
+        }
+        let missing_for = self.tray_missing_since.get_or_insert_with(Instant::now).elapsed();
+        match TRAY_GRACE.checked_sub(missing_for) {
+            Some(left) => ctx.request_repaint_after(left),
+            None => self.request = Some(WindowRequest { activation_token: None, minimized: true }),
+        }
+    }
+}
+
+pub(super) fn has_focus(ctx: &Context) -> bool {
+    ctx.input(|input| input.viewport().focused.unwrap_or(true))
+}

@@ -1,0 +1,165 @@
+//! Running without a window: `--hidden`, closing with and without a tray, and raising.
+
+use crate::harness::{App, Desktop, Profile, Selection, wait_eq, wait_until};
+
+const QUESTION: &str = "Keep torTalk running?";
+const SWITCH: &str = "Go on when the window is closed";
+
+fn spawn_hidden<'a>(desktop: &'a Desktop, profile: &Profile) -> App<'a> {
+    desktop.spawn(desktop.app_command(profile).arg("--hidden"))
+}
+
+fn is_minimized(app: &App<'_>) -> bool {
+    app.window_property("_NET_WM_STATE").contains("_NET_WM_STATE_HIDDEN")
+}
+
+/// Opens the settings and waits until the app knows of the tray.
+fn wait_for_tray(app: &App<'_>) {
+    app.wait_for("Add somebody");
+    app.key("ctrl+comma");
+    app.wait_for("Messages come in");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn hidden_with_a_tray_receives_without_a_window() {
+    let desktop = Desktop::new();
+    let (tray, notifications) = (desktop.tray(), desktop.notifications());
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = spawn_hidden(&desktop, &alice);
+    tray.wait_for_icon();
+    bob.send("Are you there?");
+    notifications.wait_for("Bob");
+    assert_eq!(app.window(), None);
+
+    tray.activate();
+    wait_until("the window to be focused", || app.is_active());
+    app.wait_for("Are you there?");
+    wait_until("the unread count", || app.window_property("_NET_WM_NAME").starts_with("\"("));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn hidden_without_a_tray_starts_minimized() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = spawn_hidden(&desktop, &alice);
+    wait_until("a minimised window", || is_minimized(&app) && !app.is_mapped());
+
+    assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
+    wait_until("the window to be raised", || app.is_mapped() && app.is_active());
+    app.wait_for("Add somebody");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn hidden_with_a_locked_profile_says_that_nothing_arrives() {
+    let desktop = Desktop::new();
+    let (_tray, notifications) = (desktop.tray(), desktop.notifications());
+    let alice = desktop.empty_profile("Alice");
+    alice.create("Alice", Some("correct horse battery"));
+    let app = spawn_hidden(&desktop, &alice);
+    let notification = notifications.wait_for("No messages can arrive yet");
+    assert_eq!(app.window(), None);
+    notifications.click(&notification, None);
+    app.wait_for("Your passphrase");
+    wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_to_the_tray_keeps_the_node_the_draft_and_the_clipboard() {
+    let desktop = Desktop::new();
+    let (tray, notifications) = (desktop.tray(), desktop.notifications());
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    wait_for_tray(&app);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.type_text("half a thought");
+    app.wait_for_value("Write to Bob", "half a thought");
+    app.key("ctrl+a ctrl+c");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "half a thought");
+    let instance = alice.status().instance;
+
+    app.close_window();
+    wait_eq(|| app.window(), None);
+    bob.send("Still there?");
+    let notification = notifications.wait_for("Bob");
+    assert_eq!(alice.status().unread, 1);
+    assert_eq!(desktop.selection(Selection::Clipboard), "half a thought");
+
+    notifications.click(&notification, None);
+    app.wait_for_value("Write to Bob", "half a thought");
+    wait_eq(|| alice.status().unread, 0);
+    assert_eq!(alice.status().instance, instance, "the node was not restarted");
+
+    app.close_window();
+    wait_eq(|| app.window(), None);
+    tray.choose("Quit torTalk");
+    assert!(app.wait_for_exit().success());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_window_returns_when_the_tray_disappears() {
+    let desktop = Desktop::new();
+    let tray = desktop.tray();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    wait_for_tray(&app);
+    app.close_window();
+    wait_eq(|| app.window(), None);
+    drop(tray);
+    wait_until("a minimised window", || is_minimized(&app));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_without_a_tray_asks() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.close_window();
+    app.wait_for(QUESTION);
+    app.click("Cancel");
+    app.wait_for_absence(QUESTION);
+
+    app.click("Write to Bob");
+    app.type_text("unfinished");
+    app.wait_for_value("Write to Bob", "unfinished");
+    app.close_window();
+    app.wait_for_focus("Keep running");
+    app.key("Return");
+    wait_eq(|| app.window(), None);
+    bob.send("Still there?");
+    notifications.wait_for("Bob");
+    assert_eq!(bob.received(), [""; 0], "Enter answered the question and sent nothing");
+
+    assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
+    app.wait_for("Still there?");
+    app.close_window();
+    app.click("Quit torTalk");
+    assert!(app.wait_for_exit().success());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_background_setting_describes_what_closing_does() {
+    let desktop = Desktop::new();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    app.wait_for("Add somebody");
+    app.key("ctrl+comma");
+    app.wait_for("This desktop has no tray");
+    let _tray = desktop.tray();
+    app.wait_for("Messages come in");
+    app.click(SWITCH);
+    app.wait_for("Closing the window quits torTalk");
+    app.close_window();
+    assert!(app.wait_for_exit().success());
+}

@@ -1,0 +1,83 @@
+//! When a message notifies, and when it counts as read.
+
+use std::env::consts::ARCH;
+use std::fs;
+
+use crate::harness::{Desktop, wait_eq, wait_until};
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_notification_requests_a_sound_and_opens_its_chat() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    bob.send("Hello");
+    let notification = notifications.wait_for("Bob");
+    let sound = notification.hints.get("sound-name").map(String::as_str);
+    assert_eq!(sound, Some("message-new-instant"));
+    notifications.click(&notification, None);
+    app.wait_for("Write to Bob");
+    wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn messages_that_arrive_during_start_up_notify() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let (bob, carol) = (alice.add_contact("Bob"), alice.add_contact("Carol"));
+    bob.send("Sent while you were away");
+    let app = desktop.launch(&alice);
+    notifications.wait_for("Bob");
+    app.quit();
+
+    // Bob's message is still unread, but no longer new.
+    let before = notifications.all().len();
+    carol.send("Me too");
+    let _app = desktop.launch(&alice);
+    notifications.wait_for("Carol");
+    assert!(notifications.all()[before..].iter().all(|one| one.title == "Carol"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_untouched_window_notifies_and_marks_read_at_the_next_input() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let offset = desktop.home().join("clock-offset");
+    let set_clock = |value: &str| {
+        let new = offset.with_extension("new");
+        fs::write(&new, value).and_then(|()| fs::rename(&new, &offset)).expect("it is writable");
+    };
+    set_clock("+0");
+    let mut command = desktop.app_command(&alice);
+    command
+        .env("LD_PRELOAD", format!("/usr/lib/{ARCH}-linux-gnu/faketime/libfaketimeMT.so.1"))
+        .env("FAKETIME_TIMESTAMP_FILE", &offset)
+        .env("FAKETIME_NO_CACHE", "1")
+        .env("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    let app = desktop.spawn(&mut command);
+    app.focus();
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    bob.send("While you look");
+    wait_eq(|| alice.wait_for_message("While you look").read, Some(true));
+    assert!(notifications.all().is_empty());
+
+    set_clock("+3m");
+    bob.send("While you are away");
+    notifications.wait_for("Bob");
+    app.bounds("While you are away");
+    assert!(app.is_active());
+    assert_eq!(alice.wait_for_message("While you are away").read, Some(false));
+
+    app.move_pointer((700, 300));
+    wait_eq(|| alice.wait_for_message("While you are away").read, Some(true));
+    wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}

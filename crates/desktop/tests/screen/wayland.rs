@@ -1,0 +1,103 @@
+//! Hiding and raising under a Wayland compositor, observed through sway's IPC.
+
+use serde_json::Value;
+
+use crate::harness::{App, Desktop, Profile, wait_eq, wait_until};
+
+/// Starts the app with libwayland's protocol trace on standard error.
+fn spawn<'a>(desktop: &'a Desktop, profile: &Profile, args: &[&str]) -> App<'a> {
+    desktop.spawn(desktop.app_command(profile).args(args).env("WAYLAND_DEBUG", "client"))
+}
+
+fn swaymsg(desktop: &Desktop, args: &[&str]) -> String {
+    desktop.run("swaymsg", args).expect("sway accepts the command")
+}
+
+/// The node of the app's window in sway's tree.
+fn window(desktop: &Desktop) -> Option<Value> {
+    fn search(node: &Value) -> Option<&Value> {
+        if node["app_id"] == "org.tortalk.Desktop" {
+            return Some(node);
+        }
+        let children = ["nodes", "floating_nodes"].iter().filter_map(|key| node[key].as_array());
+        children.flatten().find_map(search)
+    }
+    search(&serde_json::from_str(&swaymsg(desktop, &["-t", "get_tree"])).expect("JSON")).cloned()
+}
+
+fn is_in_front(desktop: &Desktop) -> bool {
+    window(desktop).is_some_and(|window| window["visible"] == true && window["focused"] == true)
+}
+
+#[track_caller]
+fn wait_for_activation(app: &App<'_>, token: &str) {
+    let request = format!(".activate(\"{token}\"");
+    wait_until("the token to reach the compositor", || app.stderr().contains(&request));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_window_hides_in_the_tray_and_returns_with_the_activation_token() {
+    let desktop = Desktop::wayland();
+    let (tray, notifications) = (desktop.tray(), desktop.notifications());
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &["--hidden"]);
+    bob.send("First");
+    notifications.wait_for("Bob");
+    assert_eq!(window(&desktop), None);
+    let instance = alice.status().instance;
+
+    tray.activate();
+    wait_until("the window", || is_in_front(&desktop));
+    app.wait_for("First");
+    swaymsg(&desktop, &["kill"]);
+    wait_eq(|| window(&desktop), None);
+
+    notifications.click(&notifications.wait_for("Bob"), Some("from-notification"));
+    wait_until("the window", || is_in_front(&desktop));
+    wait_for_activation(&app, "from-notification");
+    app.wait_for("Write to Bob");
+    assert_eq!(alice.status().instance, instance, "the node was not restarted");
+    app.quit();
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_window_that_is_out_of_view_is_raised() {
+    let desktop = Desktop::wayland();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &[]);
+    let move_away = || {
+        wait_until("the window", || is_in_front(&desktop));
+        app.wait_for("Bob");
+        swaymsg(&desktop, &["move", "scratchpad"]);
+        wait_until("the window to leave", || !is_in_front(&desktop));
+    };
+
+    move_away();
+    bob.send("Look here");
+    notifications.click(&notifications.wait_for("Bob"), Some("from-notification"));
+    wait_for_activation(&app, "from-notification");
+    app.wait_for("Write to Bob");
+
+    move_away();
+    let mut second_start = desktop.app_command(&alice);
+    second_start.env("XDG_ACTIVATION_TOKEN", "from-launcher");
+    assert!(desktop.spawn(&mut second_start).wait_for_exit().success());
+    wait_for_activation(&app, "from-launcher");
+    wait_until("the window", || is_in_front(&desktop));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_without_a_tray_asks() {
+    let desktop = Desktop::wayland();
+    let app = spawn(&desktop, &desktop.profile("Alice"), &[]);
+    wait_until("the window", || is_in_front(&desktop));
+    swaymsg(&desktop, &["kill"]);
+    app.wait_for("Keep torTalk running?");
+    assert!(is_in_front(&desktop));
+}
