@@ -48,14 +48,14 @@ use tortalk_mesh::relay::RelayDown;
 use tortalk_mesh::{
     Contact, Input, Keyring, LinkId, Mesh, MeshConfig, PeerAuth, Ready, RequestId, Way, Write,
 };
-use tortalk_model::{IdentityKey, InstanceId};
+use tortalk_model::{IdentityKey, InstanceId, RelayKey};
 use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::{ByeReason, Frame};
 
 use crate::clock::Clock;
 use crate::control::event::EventLine;
-use crate::control::protocol::{Request, RequestError, Response};
+use crate::control::protocol::{RelayState, Request, RequestError, Response};
 use crate::discovery::networks::Networks;
 use crate::entropy::OsEntropy;
 use crate::handle::Phase;
@@ -133,6 +133,8 @@ pub(crate) struct Surroundings {
     pub(crate) relays: Option<Relays>,
     /// Those of the settings.
     pub(crate) own_relays: Vec<OwnRelay>,
+    /// The last state of each relay that was tried, kept after its connection is closed.
+    pub(crate) relay_states: BTreeMap<RelayKey, RelayState>,
     /// Told when the machine wants a beacon sent.
     pub(crate) beacon: Arc<tokio::sync::Notify>,
     /// Told who may see the node.

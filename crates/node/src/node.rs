@@ -313,6 +313,7 @@ impl Parts {
             links: links.clone(),
             relays: None,
             own_relays: Vec::new(),
+            relay_states: Default::default(),
             beacon: Arc::new(Notify::new()),
             visibility: watch::channel(config.visibility).0,
             safety,

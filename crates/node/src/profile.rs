@@ -93,7 +93,7 @@ pub use key_change::KeyChangeProgress;
 pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use passphrase::{Argon2Cost, Passphrase};
-pub use recovery::NextPerson;
+pub use recovery::{NextPerson, generate_code};
 pub use repair::{RepairError, Salvage};
 pub use tortalk_store::{Count, Salvaged};
 

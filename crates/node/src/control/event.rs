@@ -194,6 +194,9 @@ pub enum NodeEvent {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reason: Option<Unreached>,
     },
+    /// The state of a relay that is not in the settings has changed. The request `contact_relays`
+    /// gives the details.
+    ContactRelay {},
     /// A relay refused a message because its clock and ours are apart.
     RelayClockDiffers {
         /// As it stands in the settings; absent for a relay of somebody else's.

@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 pub use answers::{
-    Address, CarriedLine, ContactLine, Dialled, Elsewhere, NearbyLine, OwnCard, Queued, RelayLine,
-    RelayState, RequestedLine, Response, SafetyNumber, Status,
+    Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
+    Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
 };
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
@@ -119,6 +119,11 @@ pub enum Request {
     /// The number to compare with somebody: [`SafetyNumber`].
     SafetyNumber {
         /// With whom.
+        who: String,
+    },
+    /// The relays in a contact's card and their state: [`Response::ContactRelays`].
+    ContactRelays {
+        /// The contact.
         who: String,
     },
     /// Who is linked right now: [`Response::Nearby`].

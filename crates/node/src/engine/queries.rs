@@ -11,6 +11,7 @@ use tortalk_model::IdentityKey;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
 use super::failure::is_beyond_use;
+use super::render::relays_in_card;
 use super::requests::{PlanError, message_id, visible};
 use super::{Answering, Engine};
 use crate::control::protocol::{
@@ -105,6 +106,12 @@ impl Engine {
                 Ok(Response::Requests { requests })
             }
             Request::SafetyNumber { who } => self.safety_number(who),
+            Request::ContactRelays { who } => {
+                let identity = self.who(who)?;
+                let relays = relays_in_card(self.contact(&identity)?.ok_or_else(not_a_contact)?);
+                let relays = relays.iter().map(|relay| self.contact_relay(relay)).collect();
+                Ok(Response::ContactRelays { relays })
+            }
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { below: Some(_), after: Some(_), .. } => {

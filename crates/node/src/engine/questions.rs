@@ -85,6 +85,7 @@ pub(super) const fn is_question(request: &Request) -> bool {
             | Request::Contact { .. }
             | Request::Requests
             | Request::SafetyNumber { .. }
+            | Request::ContactRelays { .. }
             | Request::Nearby
             | Request::Chats
             | Request::History { .. }

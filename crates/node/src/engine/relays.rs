@@ -12,8 +12,11 @@ use tortalk_wire::ByeReason;
 
 use super::{Batch, Engine};
 use crate::control::event::NodeEvent;
-use crate::control::protocol::{RelayLine, RelayState, Unreached};
+use crate::control::protocol::{ContactRelay, RelayLine, RelayState, Unreached};
 use crate::relays::{Condition, OwnRelay, RelayReport, has_onion, own_relays};
+
+/// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
+const RELAY_STATES_MAX: usize = 1024;
 
 impl Engine {
     /// Hands on what a relay said; what is late is dropped.
@@ -48,12 +51,27 @@ impl Engine {
         news.into_iter().for_each(|event| self.tell(event));
     }
 
-    /// The event for a relay that came or went: `None` for a relay of somebody
-    /// else's, which come and go as they are needed, and for what was told last.
+    /// Records a relay's state and returns the event for it, or `None` if nothing changed.
     pub(super) fn relay_news(&mut self, relay: &RelayKey, state: RelayState) -> Option<NodeEvent> {
-        let index = self.around.own_relays.iter().position(|own| own.key == Some(*relay))?;
+        let states = &mut self.around.relay_states;
+        if states.len() >= RELAY_STATES_MAX && !states.contains_key(relay) {
+            states.pop_first();
+        }
+        let changed = states.insert(*relay, state) != Some(state);
+        let Some(index) = self.around.own_relays.iter().position(|own| own.key == Some(*relay))
+        else {
+            return changed.then_some(NodeEvent::ContactRelay {});
+        };
         let reason = self.reason(&self.around.own_relays[index].authority);
         news_of(&mut self.around.own_relays[index], state, reason)
+    }
+
+    /// One of a contact's relays, with the result of the last attempt to connect to it.
+    pub(super) fn contact_relay(&self, relay: &RelayAddress) -> ContactRelay {
+        let state = self.around.relay_states.get(&relay.key()).copied();
+        let failed = state.is_some_and(|state| state != RelayState::Up);
+        let reason = self.reason(&relay.authority()).filter(|_| failed);
+        ContactRelay { address: where_is(relay), state, reason }
     }
 
     /// A relay of the settings as it stands there.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_keys::card::Card;
+use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Contact, ContactRequest, DeliveryState, Ended, Event, Evidence, IncomingMessage, RequestSource,
     Standing,
@@ -228,9 +229,9 @@ pub(super) fn stranger(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
 
-fn relays_named(contact: &Contact) -> usize {
+pub(super) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
     let card = contact.card.as_deref().and_then(|bytes| Card::reread(bytes).ok());
-    card.as_ref().and_then(Card::contact).map_or(0, |part| part.relays.len())
+    card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
 }
 
 /// Whether it is nobody to be shown: whoever it was is a contact under another identity.
@@ -250,7 +251,7 @@ fn line_of(contact: &Contact, around: &AroundContacts) -> ContactLine {
         .to_owned(),
         verified: contact.verified,
         has_card: contact.card.is_some(),
-        relays: relays_named(contact),
+        relays: relays_in_card(contact).len(),
         linked: around.linked.contains(&contact.identity),
         unread: around.unread.get(&contact.identity).copied().unwrap_or(0),
         missing: contact

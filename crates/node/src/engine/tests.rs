@@ -70,6 +70,7 @@ impl Bench {
             links: None,
             relays: None,
             own_relays: Vec::new(),
+            relay_states: Default::default(),
             beacon: Arc::new(Notify::new()),
             visibility: watch::channel(Visibility::Everyone).0,
             safety: Switch::alone(&Settings::default()),

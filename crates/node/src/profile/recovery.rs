@@ -91,6 +91,11 @@ fn read_known(reader: &mut Reader<'_>) -> Result<OwnRecovery, LayoutError> {
     Ok(OwnRecovery { hash, earlier, end: None, greeting })
 }
 
+/// Generates a recovery code. It has no effect until [`Profile::set_recovery`] stores it.
+pub fn generate_code(entropy: &mut dyn Entropy) -> Code {
+    Code::from_bytes(entropy::array(entropy))
+}
+
 /// Who a profile is to be from now on. Nothing has changed before [`Profile::go_on_as`], so that
 /// somebody can have the sheet for this identity first.
 pub struct NextPerson {
@@ -224,7 +229,7 @@ impl Moving {
 
 /// A recovery code, and by what contacts know it.
 fn new_code(entropy: &mut dyn Entropy) -> (Code, RecoveryHash) {
-    let code = Code::from_bytes(entropy::array(entropy));
+    let code = generate_code(entropy);
     let hash = hash_of(&code.secret().public());
     (code, hash)
 }
@@ -262,11 +267,26 @@ impl Profile {
     /// # Errors
     /// When the disk does not take it.
     pub fn make_recovery(&mut self, entropy: &mut dyn Entropy) -> Result<Code, FileError> {
-        let (code, hash) = new_code(entropy);
-        let known = OwnRecovery { hash: Some(hash), ..self.recovery.clone() };
+        let code = generate_code(entropy);
+        self.set_recovery(&code, entropy)?;
+        Ok(code)
+    }
+
+    /// Makes `code`, from [`generate_code`], this profile's recovery code. With these two steps a
+    /// caller can wait until the user has stored the code.
+    ///
+    /// # Errors
+    /// When the key file cannot be written; the previous code then stays valid.
+    pub fn set_recovery(
+        &mut self,
+        code: &Code,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        let hash = Some(hash_of(&code.secret().public()));
+        let known = OwnRecovery { hash, ..self.recovery.clone() };
         write(&known, &self.keys, &self.key, entropy)?;
         self.recovery = known;
-        Ok(code)
+        Ok(())
     }
 
     /// Says in all cards that this person takes the place of `earlier`, whose code this is: for

@@ -107,6 +107,28 @@ async fn a_relay_is_named_in_the_invite_when_the_mailbox_is_registered_there() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn the_state_of_a_contacts_relay_is_reported_once_it_was_tried() {
+    let (address, _folder) = relay().await;
+    let (alice, bob) = (Person::new("alice"), Person::new("bob"));
+    let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
+    std::fs::write(alice.dir.join(SETTINGS_FILE), settings).unwrap();
+    let alice = alice.start_quiet().await;
+    invite_with_a_relay(&alice).await;
+    let Ok(Response::OwnCard(own)) = alice.ask(Request::OwnCard).await else { panic!("a card") };
+    alice.stop().await;
+
+    let mut bob = bob.start_quiet().await;
+    bob.ask(Request::Import { card: own.card, name: "Alice".into() }).await.unwrap();
+    bob.send("Alice", "hello").await;
+    bob.until("the relay", |event| matches!(event, NodeEvent::ContactRelay {})).await;
+    let answer = bob.ask(Request::ContactRelays { who: "Alice".into() }).await;
+    let Ok(Response::ContactRelays { relays }) = answer else { panic!("{answer:?}") };
+    let relays: Vec<_> = relays.into_iter().map(|relay| (relay.address, relay.state)).collect();
+    assert_eq!(relays, [(address.to_string(), Some(RelayState::Up))]);
+    bob.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn relays_that_are_added_and_removed_while_the_node_runs_are_used_and_left() {
     let (address, _folder) = relay().await;
     let person = Person::new("alice");

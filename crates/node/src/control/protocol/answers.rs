@@ -71,6 +71,11 @@ pub enum Response {
     Safety(Box<Safety>),
     /// To `dial`.
     Dialled(Dialled),
+    /// To `contact_relays`.
+    ContactRelays {
+        /// In the order of the card.
+        relays: Vec<ContactRelay>,
+    },
 }
 
 /// How a node is.
@@ -156,6 +161,20 @@ pub struct RelayLine {
     /// It was taken from an invite, because the settings had none.
     #[serde(default)]
     pub adopted: bool,
+}
+
+/// A relay that a contact's card names.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ContactRelay {
+    /// Its host and port.
+    pub address: String,
+    /// The result of the last attempt to connect; absent if there was none since the node started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub state: Option<RelayState>,
+    /// The reason for a failure, where it is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Unreached>,
 }
 
 /// How it stands with a relay.
@@ -338,6 +357,10 @@ impl Response {
             requests: Vec<RequestedLine>,
         }
         #[derive(Deserialize)]
+        struct ContactRelays {
+            relays: Vec<ContactRelay>,
+        }
+        #[derive(Deserialize)]
         struct Nearby {
             people: Vec<NearbyLine>,
         }
@@ -380,6 +403,9 @@ impl Response {
             },
             Request::Requests => Self::Requests { requests: from_value::<Requests>(ok)?.requests },
             Request::SafetyNumber { .. } => Self::SafetyNumber(from_value(ok)?),
+            Request::ContactRelays { .. } => {
+                Self::ContactRelays { relays: from_value::<ContactRelays>(ok)?.relays }
+            }
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
             Request::Send { .. } => Self::Queued(from_value(ok)?),
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
