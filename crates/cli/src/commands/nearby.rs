@@ -51,7 +51,7 @@ fn person_line(out: Output, person: &NearbyLine) -> String {
                 Some(name) => format!("stranger, calls themselves “{}”", text::one_line(name)),
                 None => "stranger".to_owned(),
             };
-            let wants = if person.wants_contact { ", wants you as a contact" } else { "" };
+            let wants = if person.wants_contact { ", has you as a contact" } else { "" };
             format!("{identity}  {}", out.paint(Style::Waiting, &format!("{calls}{wants}")))
         }
     }

@@ -191,7 +191,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             ),
         ),
         NodeEvent::WantsContact { identity, own_name } => {
-            format!("stranger {} wants you as a contact and {}", short(identity), calls(own_name))
+            format!("stranger {} has you as a contact and {}", short(identity), calls(own_name))
         }
         NodeEvent::ContactRequest { request } => out.paint(Style::Waiting, &asks(request)),
         NodeEvent::Gap { name: of, missing: 0, .. } => {
@@ -305,7 +305,7 @@ mod tests {
         let named = NodeEvent::PeerNamed { identity: identity.clone(), own_name: own_name.clone() };
         assert_eq!(line(named), None);
         let wants = line(NodeEvent::WantsContact { identity, own_name });
-        assert_eq!(wants.as_deref(), Some("stranger ab wants you as a contact and gives no name"));
+        assert_eq!(wants.as_deref(), Some("stranger ab has you as a contact and gives no name"));
     }
 
     #[test]
