@@ -13,13 +13,15 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use eframe::egui::{self, Context, ThemePreference, Ui};
 
 use crate::backend::{Backend, Start, Tell};
+use crate::input::InputQueue;
 use crate::look::theme::Motion;
 use crate::look::{self, Side};
 use crate::machine::Surroundings;
 use crate::prefs::{Animations, Prefs, Theme};
-use crate::state::{Action, Dialog, Machine, News, Order, Stage, State};
+use crate::state::{About, Action, Dialog, Export, Machine, News, Order, Stage, State};
+use crate::system::sheet;
 use crate::window::{self, Memory};
-use crate::words::Words;
+use crate::words::{Words, when};
 use backlog::Backlog;
 use close_prompt::Answer;
 use idle::Idle;
@@ -110,6 +112,7 @@ impl App {
     /// Continues in a new window.
     pub(crate) fn attach(&mut self, ctx: &Context, raising: Raising) {
         look::theme::install(ctx);
+        ctx.add_plugin(InputQueue::default());
         self.switch_context(ctx);
         self.visibility.opened(raising);
         self.idle = Idle::new();
@@ -172,7 +175,7 @@ impl App {
         ctx.set_zoom_factor(prefs.scale);
         let language = &prefs.language;
         let words = if language.is_empty() { Words::of_system() } else { Words::of(language) };
-        self.words = Arc::new(words);
+        self.words = Arc::new(words.with_time_locale(&when::system_locale(), prefs.clock));
         let side = if self.words.language.right_to_left { Side::Rtl } else { Side::Ltr };
         side.set(ctx);
         self.state.prefs = prefs;
@@ -205,7 +208,11 @@ impl App {
     fn let_machine(&mut self, ctx: &Context, machine: Machine) {
         match machine {
             Machine::Copy(text) => ctx.copy_text(text),
-            Machine::Browse(url) => ctx.open_url(egui::OpenUrl::new_tab(url)),
+            Machine::ExportSheet(Export::Copy, sheet) => {
+                ctx.copy_text(sheet::text(sheet.code.as_str(), &sheet.address).to_string());
+                let copied = self.words.say("machine-sheet-copied").into_owned();
+                self.state.hear(News::Succeeded(About::Dialog, copied));
+            }
             Machine::Prefs(prefs) => {
                 self.around.save(&prefs);
                 self.like(ctx, *prefs);

@@ -17,15 +17,16 @@ use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_client::system::stop_signal;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response};
-use tortalk_node::entropy::OsEntropy;
-use tortalk_node::profile::{self, OpenError};
+use tortalk_node::profile::OpenError;
 use tortalk_node::{NodeError, StartError};
 
-use crate::state::{About, Finding, Known, News, Order, Recover, Refusal, Secret, Stage, Why};
+use crate::state::{Finding, Known, News, Order, Refusal, Secret, Stage, Why};
 
+mod key_changes;
 mod recover;
 mod tell;
 
+use recover::Pending;
 pub use tell::Tell;
 
 /// The profile that the first start makes.
@@ -123,6 +124,8 @@ struct Desk {
     dir: PathBuf,
     /// The one that has opened the profile, for when its node is started anew.
     passphrase: Option<Secret>,
+    /// The recovery operation whose sheet is on screen.
+    pending: Option<Pending>,
     open: Option<Open>,
     opened: u64,
 }
@@ -130,7 +133,7 @@ struct Desk {
 impl Desk {
     fn new(start: Start, tell: Tell, to_self: UnboundedSender<Task>) -> Self {
         let dir = PathBuf::new();
-        Self { start, tell, to_self, dir, passphrase: None, open: None, opened: 0 }
+        Self { start, tell, to_self, dir, passphrase: None, pending: None, open: None, opened: 0 }
     }
 
     async fn run(mut self, mut todo: UnboundedReceiver<Task>) {
@@ -150,9 +153,7 @@ impl Desk {
                 Task::Ended(number) => self.ended(number).await,
             }
         }
-        if let Err(error) = self.close().await {
-            tracing::warn!("{error}");
-        }
+        self.close_or_log().await;
     }
 
     async fn carry_out(&mut self, order: Order) {
@@ -171,6 +172,11 @@ impl Desk {
             Order::Restart => self.restart().await,
             Order::ChangePassphrase { old, new } => self.change_passphrase(old, new).await,
             Order::Recover(what) => self.recover(what).await,
+            Order::SettleSheet { confirmed } => self.settle_sheet(confirmed).await,
+            Order::Lock => {
+                self.close_or_log().await;
+                (self.passphrase, self.pending) = (None, None);
+            }
             Order::Examine => self.examine(),
             // The window does these itself.
             Order::Notify { .. } | Order::Withdraw(_) | Order::Machine(_) => {}
@@ -304,6 +310,7 @@ impl Desk {
             }
         });
         self.open = Some(Open { number, session, tasks, writes, writer });
+        self.tell.news(News::HasPassphrase(self.passphrase.is_some()));
         self.tell.news(News::Opened { shared });
     }
 
@@ -329,57 +336,8 @@ impl Desk {
     }
 
     async fn restart(&mut self) {
-        if let Err(error) = self.close().await {
-            tracing::warn!("{error}");
-        }
+        self.close_or_log().await;
         self.open().await;
-    }
-
-    async fn change_passphrase(&mut self, old: Option<Secret>, new: Option<Secret>) {
-        let (dir, old) = (self.dir.clone(), old.as_ref().and_then(to_passphrase));
-        let now = new.as_ref().and_then(to_passphrase);
-        let changed = self.alone(move || {
-            profile::change_passphrase(&dir, old.as_ref(), now.as_ref(), &mut OsEntropy)
-                .map_err(|error| error.to_string())
-        });
-        let changed = changed.await;
-        if changed.is_ok() {
-            self.passphrase = new;
-        }
-        self.go_on(changed).await;
-    }
-
-    async fn recover(&mut self, what: Recover) {
-        let (dir, tell) = (self.dir.clone(), self.tell.clone());
-        let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
-        let done = self.alone(move || recover::carry_out(&dir, passphrase, &what, &tell)).await;
-        self.go_on(done).await;
-    }
-
-    /// Does something to the profile for which no node may have it open.
-    async fn alone(
-        &mut self,
-        work: impl FnOnce() -> Result<(), String> + Send + 'static,
-    ) -> Result<(), String> {
-        if self.open.as_ref().is_some_and(|open| open.session.is_running()) {
-            let line = "another program has this profile open: end it first, then try again";
-            return Err(line.to_owned());
-        }
-        if let Err(error) = self.close().await {
-            tracing::warn!("{error}");
-        }
-        tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.to_string()))
-    }
-
-    /// Opens the profile again after [`Self::alone`], and tells what came of it.
-    async fn go_on(&mut self, done: Result<(), String>) {
-        if self.open.is_none() {
-            self.open().await;
-        }
-        self.tell.news(match done {
-            Ok(()) => News::Done(About::Page),
-            Err(line) => News::Told(About::Page, line),
-        });
     }
 
     /// The node has ended without being asked to.
@@ -393,6 +351,12 @@ impl Desk {
             // The next start says what can be done.
             Err(error) if is_damage(&error) => self.open().await,
             Err(error) => self.stage(Stage::Broken(error.to_string())),
+        }
+    }
+
+    async fn close_or_log(&mut self) {
+        if let Err(error) = self.close().await {
+            tracing::warn!("{error}");
         }
     }
 
@@ -458,6 +422,7 @@ const fn is_standing(request: &Request) -> bool {
         Request::Status
             | Request::Contacts
             | Request::Contact { .. }
+            | Request::ContactRelays { .. }
             | Request::Requests
             | Request::Nearby
             | Request::Chats

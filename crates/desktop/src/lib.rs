@@ -14,6 +14,7 @@
 
 pub mod app;
 pub mod backend;
+mod input;
 pub mod look;
 pub mod machine;
 pub mod prefs;

@@ -12,7 +12,7 @@ use crate::app::Options;
 use crate::backend::{Tell, folder_of_profiles};
 use crate::prefs::{self, Notifications, Prefs};
 use crate::say;
-use crate::state::{About, Machine, News, PersonId, Picture};
+use crate::state::{About, Export, Machine, News, PersonId, Picture};
 use crate::system::APP_NAME;
 use crate::system::autostart::Autostart;
 use crate::system::camera::{self, Camera, Fault, Watch};
@@ -24,6 +24,8 @@ use crate::system::print::{self, Printed};
 use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
 use crate::words::Words;
+
+mod sheet;
 
 /// Dots for each module of a code that is saved or copied.
 const CODE_SCALE: usize = 12;
@@ -46,6 +48,8 @@ pub struct Surroundings {
     camera: Arc<Mutex<Option<Camera>>>,
     /// Looks whether there is one, while somebody may want it.
     cameras: Option<Watch>,
+    /// Holds the printable recovery sheet until its dialog closes.
+    sheet_folder: Option<tempfile::TempDir>,
     /// What title and icons show, so that they are set only when that changes.
     shown: Option<(u64, bool, &'static str)>,
 }
@@ -84,6 +88,7 @@ impl Surroundings {
             autostart,
             camera: Arc::default(),
             cameras: None,
+            sheet_folder: None,
             shown: None,
         }
     }
@@ -200,13 +205,30 @@ impl Surroundings {
             Machine::Autostart(on) => self.start_with_computer(on),
             Machine::Show(folder) => {
                 let (tell, line) = (self.tell.clone(), folder.display().to_string());
-                files::show(folder, move |shown| {
+                files::show(folder.into(), move |shown| {
                     if !shown {
                         tell.news(News::Told(About::Page, line));
                     }
                 });
             }
-            Machine::Copy(_) | Machine::Browse(_) | Machine::Prefs(_) | Machine::Quit => {}
+            Machine::Browse(url) => {
+                let (tell, line) =
+                    (self.tell.clone(), say!(words, "machine-no-browser").into_owned());
+                files::show(url.into(), move |shown| {
+                    if !shown {
+                        tell.news(News::Told(About::App, line));
+                    }
+                });
+            }
+            Machine::ExportSheet(Export::Print, sheet) => {
+                self.sheet_folder = sheet::print(&sheet, words, &self.tell);
+            }
+            Machine::ExportSheet(Export::Save, sheet) => sheet::save(&sheet, words, &self.tell),
+            Machine::DiscardSheet => self.sheet_folder = None,
+            Machine::Copy(_)
+            | Machine::ExportSheet(Export::Copy, _)
+            | Machine::Prefs(_)
+            | Machine::Quit => {}
         }
     }
 
@@ -229,25 +251,23 @@ impl Surroundings {
         });
     }
 
-    fn save_code(&self, words: &Words, invite: &str) {
+    fn save_code(&self, words: &Arc<Words>, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
         let name = say!(words, "machine-invite-file").into_owned();
-        let beside = home().join(format!("{name}.png"));
-        let saved = say!(words, "machine-saved", file = &beside.display().to_string());
-        let tell = self.tell.clone();
+        let (tell, words) = (self.tell.clone(), Arc::clone(words));
         let dialog = Dialog::new().set_file_name(format!("{name}.png")).add_filter("PNG", &["png"]);
         files::save(dialog, move |picked| {
-            let (path, told) = match picked {
+            let path = match picked {
                 Picked::Nothing => return,
-                Picked::File(path) => (path, None),
-                // Without a dialog it goes where people look first, and that is said.
-                Picked::NotHere => (beside, Some(saved)),
+                Picked::File(path) => path,
+                Picked::NotHere => home().join(format!("{name}.png")),
             };
+            let saved = say!(words, "machine-saved", file = &path.display().to_string());
             qr::save(code.picture(CODE_SCALE), path, move |done| {
-                let line = done.map_or_else(|error| Some(error.to_string()), |()| told);
-                if let Some(line) = line {
-                    tell.news(News::Told(About::Dialog, line));
-                }
+                tell.news(match done {
+                    Ok(()) => News::Succeeded(About::Dialog, saved),
+                    Err(error) => News::Told(About::Dialog, error.to_string()),
+                });
             });
         });
     }
@@ -259,12 +279,11 @@ impl Surroundings {
         let saved = say!(words, "machine-saved", file = &file.display().to_string());
         let tell = self.tell.clone();
         print::print(code.page(), name, file, move |printed| {
-            let line = match printed {
+            tell.news(match printed {
                 Ok(Printed::Sent | Printed::Cancelled | Printed::Opened(_)) => return,
-                Ok(Printed::Saved(_)) => saved,
-                Err(error) => error.to_string(),
-            };
-            tell.news(News::Told(About::Dialog, line));
+                Ok(Printed::Saved(_)) => News::Succeeded(About::Dialog, saved),
+                Err(error) => News::Told(About::Dialog, error.to_string()),
+            });
         });
     }
 

@@ -21,6 +21,8 @@ pub struct Prefs {
     pub scale: f32,
     /// A code of a language; empty for the system's.
     pub language: String,
+    /// The 12-hour or 24-hour clock.
+    pub clock: Clock,
     /// What notifications show.
     pub notifications: Notifications,
     /// Closing the window leaves torTalk running.
@@ -59,6 +61,19 @@ pub enum Animations {
     Off,
 }
 
+/// The format of the time of day.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Clock {
+    /// As the system's locale has it.
+    #[default]
+    System,
+    /// `3:57 PM`.
+    Hours12,
+    /// `15:57`.
+    Hours24,
+}
+
 /// What notifications show.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -84,6 +99,7 @@ impl Default for Prefs {
             animations: Animations::System,
             scale: 1.0,
             language: String::new(),
+            clock: Clock::System,
             notifications: Notifications::Names,
             background: true,
             size: None,

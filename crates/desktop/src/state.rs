@@ -12,10 +12,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_client::doctor::{self, Value};
+use tortalk_client::words::first_name;
 use tortalk_client::words::safety::{Stand, stand};
 use tortalk_node::alike;
 use tortalk_node::control::protocol::{
-    MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety, SettingsLine, Status,
+    ContactRelay, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
+    SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -25,6 +27,7 @@ use crate::prefs::Prefs;
 mod act;
 mod hear;
 mod machine;
+mod news;
 mod notes;
 mod person;
 mod reading;
@@ -36,8 +39,8 @@ mod turn;
 mod tests;
 
 pub use act::Action;
-pub use hear::{News, Refusal, Why};
-pub use machine::{Camera, Dropped, Holds, Machine, Picture, Scan};
+pub use machine::{Camera, Dropped, Export, Holds, Machine, Picture, Scan};
+pub use news::{News, Refusal, Why};
 pub use notes::{Notes, Unsent};
 pub use person::{Near, Person, PersonId};
 pub use recovery::{Recover, Recovery, Sheet};
@@ -68,12 +71,16 @@ pub struct State {
     pub dialog: Option<Dialog>,
     /// Drafts, muted people, what could not be sent: kept by the node, sealed.
     pub notes: Notes,
+    /// The drafts together exceed what the node stores, so they would be lost on exit.
+    pub drafts_unsaved: bool,
     /// How the node was when last asked.
     pub status: Option<Box<Status>>,
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
     /// Whether the profile has a passphrase.
     pub passphrase: Lock,
+    /// The percentage done, while the profile is re-encrypted under a new key.
+    pub key_change: Option<u8>,
     /// The sheet for the day on which this computer is lost or stolen.
     pub recovery: Recovery,
     /// Contacts whose place somebody else claims with the code on their paper.
@@ -84,6 +91,8 @@ pub struct State {
     pub node_is_older: bool,
     /// Where a message is, by its id; fetched when somebody asks.
     pub evidence: Option<Box<MessageLine>>,
+    /// The relays of the contact in view, with their last known state.
+    contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
     /// The number to compare with the person of the open dialog.
     pub number: Option<(PersonId, String)>,
     /// What was searched for, and what was found.
@@ -177,25 +186,20 @@ pub struct Me {
 pub struct Lock {
     /// It has one.
     pub is_set: bool,
-    /// It is being changed: whether it has one then.
-    will_be: Option<bool>,
-}
-
-impl Lock {
-    /// Whether it is being changed.
-    pub const fn is_changing(&self) -> bool {
-        self.will_be.is_some()
-    }
+    /// It is being set, changed or removed.
+    pub is_changing: bool,
 }
 
 /// What fills the window beside the list.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub enum Page {
     /// Nothing was chosen yet.
     #[default]
     Nobody,
     /// A conversation.
     Chat(PersonId),
+    /// The details of a contact.
+    Contact(PersonId),
     /// Somebody who asks to be a contact.
     Request(PersonId),
     /// Somebody nearby, to say hello to.
@@ -208,6 +212,16 @@ pub enum Page {
     Safety,
     /// What others made, and under which licence.
     Credits,
+}
+
+impl Page {
+    /// Whether Back leads from this page to the previous one.
+    pub const fn has_way_back(&self) -> bool {
+        matches!(
+            self,
+            Self::Settings | Self::Network | Self::Safety | Self::Credits | Self::Contact(_)
+        )
+    }
 }
 
 /// What lies above everything.
@@ -229,6 +243,8 @@ pub enum Dialog {
     Keys,
     /// Whether to open an address of a message in the browser.
     Link(String),
+    /// A new recovery sheet that waits for confirmation.
+    Sheet,
 }
 
 /// A search over all conversations, or in one.
@@ -302,6 +318,17 @@ pub struct Notice {
     pub about: About,
     /// What is wrong and what to do.
     pub line: String,
+    /// How it is presented.
+    pub tone: Tone,
+}
+
+/// The kind of a notice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tone {
+    /// An action failed.
+    Problem,
+    /// An action succeeded.
+    Success,
 }
 
 /// Something about somebody that nobody has asked for.
@@ -322,6 +349,8 @@ pub enum Remark {
 pub enum About {
     /// The store cannot take anything: above everything.
     Store,
+    /// The app as a whole: above everything.
+    App,
     /// The conversation with somebody.
     Chat(PersonId),
     /// The open dialog.
@@ -355,8 +384,15 @@ pub enum Order {
         /// The new one; `None` removes it.
         new: Option<Secret>,
     },
-    /// Do something with the recovery code, with the node closed meanwhile.
+    /// Prepare a recovery operation. If it needs a new sheet, it waits for [`Self::SettleSheet`].
     Recover(Recover),
+    /// Commit or discard the operation that waits for its sheet.
+    SettleSheet {
+        /// The user has confirmed the sheet.
+        confirmed: bool,
+    },
+    /// Close the profile and forget its passphrase.
+    Lock,
     /// Let `doctor` look.
     Examine,
     /// Tell the person, although the window is not in view.
@@ -421,6 +457,34 @@ impl State {
             request.map(|request| request.own_name.as_str())
         };
         contact.or_else(near).or_else(asks).unwrap_or_default()
+    }
+
+    /// A contact's name in a sentence: the first name, unless another contact shares it.
+    pub fn short_name<'a>(&self, person: &'a Person) -> &'a str {
+        let first = first_name(&person.name);
+        let folded: String = first.chars().flat_map(char::to_lowercase).collect();
+        let shares = |other: &Person| {
+            let other_first = first_name(&other.name).chars().flat_map(char::to_lowercase);
+            other.id != person.id && other_first.eq(folded.chars())
+        };
+        if self.people.values().any(shares) { &person.name } else { first }
+    }
+
+    /// The relays in a contact's card; empty unless that contact is in view.
+    pub fn relays_of(&self, id: &PersonId) -> &[ContactRelay] {
+        let has_any = self.people.get(id).is_some_and(|person| person.relays > 0);
+        let known = self.contact_relays.as_ref().filter(|(of, _)| of == id && has_any);
+        known.map_or(&[], |(_, relays)| relays)
+    }
+
+    /// Whether the node connects to any relay, the user's own or a contact's.
+    pub fn uses_relays(&self) -> bool {
+        !self.relays().is_empty() || self.people.values().any(|person| person.relays > 0)
+    }
+
+    /// Whether locking would protect the profile. It would not if another process has it open.
+    pub const fn can_lock(&self) -> bool {
+        self.passphrase.is_set && !self.node_is_shared
     }
 
     /// A contact of the same name as somebody who is none: words have to say so.

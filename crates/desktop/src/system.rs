@@ -13,8 +13,10 @@ pub mod notify;
 pub mod once;
 pub mod print;
 pub mod qr;
+pub mod sheet;
 pub mod tray;
 
+mod pdf;
 mod portal;
 
 /// The name by which desktops know the program: of its desktop file, its icon

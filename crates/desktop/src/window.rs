@@ -2,15 +2,22 @@
 //! the person does; what only a view needs (a menu that is open, a text that is being
 //! typed) is in its own `Memory`.
 
+use std::fmt::Debug;
+use std::hash::Hash;
+
 use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder};
 
+use crate::look::text::registry;
 use crate::look::{Side, theme};
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Machine, Page, Stage, State};
 use crate::words::Words;
 
+mod edit_menu;
 pub mod people;
+mod presence;
 pub mod quick;
+mod relay_status;
 mod safety;
 pub mod settings;
 pub mod side;
@@ -59,14 +66,35 @@ pub fn show(
     out: &mut Vec<Action>,
 ) {
     let all = ui.ctx().content_rect();
-    let narrow = all.width() < ONE_COLUMN;
-    let scene = Scene { state, words, now, narrow };
+    let scene = Scene { state, words, now, narrow: all.width() < ONE_COLUMN };
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
-    if state.stage != Stage::Open {
+    registry::forget_closed_fields(ui.ctx());
+    edit_menu::close_on_key(ui);
+    if state.stage == Stage::Open {
+        show_profile(ui, all, scene, memory, out);
+    } else {
+        // Nothing that was typed or selected survives locking.
+        *memory =
+            Memory { people: std::mem::take(&mut memory.people).locked(), ..Memory::default() };
         people::before(ui, all, scene, &mut memory.people, out);
-        return;
     }
-    keys(ui, scene, out);
+    edit_menu::show(ui, words);
+}
+
+/// Paints an open profile.
+fn show_profile(
+    ui: &mut Ui,
+    all: Rect,
+    scene: Scene<'_>,
+    memory: &mut Memory,
+    out: &mut Vec<Action>,
+) {
+    let Scene { state, narrow, .. } = scene;
+    memory.people.opened();
+    // An unconfirmed recovery sheet must not be replaced by another dialog.
+    if state.dialog != Some(Dialog::Sheet) {
+        keys(ui, scene, out);
+    }
     if !matches!(state.page, Page::Hello(_)) {
         memory.people.leave();
     }
@@ -80,9 +108,11 @@ pub fn show(
         within(ui, "side", side, |ui| side::show(ui, side, scene, &mut memory.side, out));
     }
     if !narrow || !list_only {
-        within(ui, "page", page, |ui| match &state.page {
+        // Widget state, such as undo history, is keyed by page and so by conversation.
+        within(ui, &state.page, page, |ui| match &state.page {
             Page::Nobody => talk::nobody(ui, page, scene, out),
             Page::Chat(who) => talk::show(ui, page, who, scene, &mut memory.talk, out),
+            Page::Contact(who) => settings::contact(ui, page, who, scene, out),
             Page::Request(who) => {
                 people::request(ui, page, who, scene, &mut memory.people, out);
             }
@@ -97,6 +127,7 @@ pub fn show(
         None => memory.people.closed(),
         Some(Dialog::Palette | Dialog::Keys) => quick::show(ui, scene, &mut memory.quick, out),
         Some(Dialog::Link(url)) => talk::link(ui, url, scene, out),
+        Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
     people::dropped(ui, scene, out);
@@ -119,7 +150,7 @@ fn columns(ui: &Ui, all: Rect, narrow: bool) -> (Rect, Rect) {
 }
 
 /// A part of the window with its own names for what is in it.
-pub fn within(ui: &mut Ui, name: &str, rect: Rect, content: impl FnOnce(&mut Ui)) {
+pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl FnOnce(&mut Ui)) {
     ui.scope_builder(UiBuilder::new().id_salt(name).max_rect(rect), |ui| {
         ui.set_clip_rect(rect);
         content(ui);
@@ -140,6 +171,9 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     }
     if pressed(Modifiers::COMMAND, Key::Comma) {
         out.push(Action::Go(Page::Settings));
+    }
+    if scene.state.can_lock() && pressed(Modifiers::COMMAND, Key::L) {
+        out.push(Action::Lock);
     }
     let chats = scene.state.chats();
     let chosen = chats.iter().position(|person| Some(&person.id) == scene.state.open_chat());
@@ -171,9 +205,7 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
 fn back(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let was_typing = std::mem::replace(&mut memory.typing, ui.ctx().text_edit_focused());
     let to = match &scene.state.page {
-        Page::Settings | Page::Network | Page::Safety | Page::Credits if !was_typing => {
-            Action::Back
-        }
+        page if page.has_way_back() && !was_typing => Action::Back,
         Page::Chat(_) | Page::Request(_) | Page::Hello(_) if scene.narrow => {
             Action::Go(Page::Nobody)
         }

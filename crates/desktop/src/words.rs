@@ -11,6 +11,8 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use unic_langid::LanguageIdentifier;
 
+use crate::prefs::Clock;
+
 mod files;
 mod language;
 pub mod when;
@@ -26,13 +28,21 @@ pub struct Words {
     pub language: &'static Language,
     own: FluentBundle<FluentResource>,
     english: FluentBundle<FluentResource>,
+    formats: when::Formats,
 }
 
 impl Words {
     /// The texts of the language with this code; English for one that there is not.
     pub fn of(code: &str) -> Self {
         let language = Language::find(code);
-        Self { language, own: bundle(language.code), english: bundle("en") }
+        let formats = when::Formats::new(language.code, "", Clock::System);
+        Self { language, own: bundle(language.code), english: bundle("en"), formats }
+    }
+
+    /// The same texts, with times and dates as the locale named `system` writes them.
+    #[must_use]
+    pub fn with_time_locale(self, system: &str, clock: Clock) -> Self {
+        Self { formats: when::Formats::new(self.language.code, system, clock), ..self }
     }
 
     /// The language that the system is set to.

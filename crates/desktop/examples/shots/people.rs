@@ -31,7 +31,7 @@ pub(crate) fn contact(identity: &str, name: &str, linked: bool) -> ContactLine {
         unread: 0,
         missing: 0,
         identity_before: None,
-        added_at: 1,
+        added_at: NOW - 30 * 86_400_000,
         wanted_name: None,
     }
 }

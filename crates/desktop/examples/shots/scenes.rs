@@ -115,6 +115,12 @@ impl Scene {
                     identity: people::BOB.into(),
                     verified: false,
                 }),
+                Request::ContactRelays { .. } => {
+                    let relay =
+                        serde_json::json!({ "address": "relay.example:8443", "state": "up" });
+                    let relay = serde_json::from_value(relay).expect("it is a relay line");
+                    Response::ContactRelays { relays: vec![relay] }
+                }
                 Request::Settings => Response::Settings(Box::new(settings())),
                 Request::Status => Response::Status(Box::new(status())),
                 Request::Safety => Response::Safety(self.safety.clone()),
@@ -253,6 +259,13 @@ pub(crate) fn all() -> Vec<Scene> {
         Scene::new("verify", |scene| {
             scene.talk_with_bob();
             scene.act(Action::Ask(Dialog::Verify(PersonId::new(people::BOB))));
+        }),
+        Scene::new("contact", |scene| {
+            scene.act(Action::Go(Page::Contact(PersonId::new(people::BOB))));
+        }),
+        Scene::new("emoji", |scene| {
+            scene.talk_with_bob();
+            scene.click = Some([1120.0, 822.0]);
         }),
         Scene::new("settings-dark", |scene| {
             scene.dark = true;

@@ -2,28 +2,6 @@
 
 today = اليوم
 yesterday = أمس
-monday = الاثنين
-tuesday = الثلاثاء
-wednesday = الأربعاء
-thursday = الخميس
-friday = الجمعة
-saturday = السبت
-sunday = الأحد
-january = يناير
-february = فبراير
-march = مارس
-april = أبريل
-may = مايو
-june = يونيو
-july = يوليو
-august = أغسطس
-september = سبتمبر
-october = أكتوبر
-november = نوفمبر
-december = ديسمبر
-date = { $day } { $month }
-date-with-year = { $day } { $month } { $year }
-weekday-and-date = { $weekday }، { $date }
 day-and-time = { $day } { $time }
 
 back = رجوع
@@ -32,6 +10,11 @@ cancel = إلغاء
 more = المزيد
 search = بحث
 settings = الإعدادات
+edit-cut = قص
+edit-copy = نسخ
+edit-paste = لصق
+edit-select-all = تحديد الكل
+edit-too-long = لم يُدرج شيء: يتسع هذا الحقل لـ { $limit } كيلوبايت من النص كحد أقصى. الصق جزءًا أقصر.
 
 title-unread = ({ $count }) torTalk
 notify-new = رسالة جديدة
@@ -43,6 +26,11 @@ tray-quit = إنهاء torTalk
 
 machine-invite-file = دعوة torTalk
 machine-saved = حُفظ في { $file }
+machine-sheet-file = ورقة استعادة torTalk
+machine-sheet-saved = حُفظت في { $file }. انقل الملف إلى خارج هذا الحاسوب.
+machine-sheet-copied = تم النسخ. يمكن للتطبيقات الأخرى قراءة الحافظة، فالصقها الآن في مكان آمن.
+machine-no-printer = لم يُعثر على نافذة طباعة أو عارض PDF. احفظ الورقة أو انسخها بخط اليد.
+machine-no-browser = تعذّر فتح متصفح. عيّن متصفحًا افتراضيًا أو انسخ الرابط.
 machine-not-copied = لا يمكن نسخ الصور هنا، لكن يمكنك حفظها
 machine-no-dialog = لا توجد هنا نافذة لاختيار الملفات: اسحب الصورة إلى هذه النافذة
 machine-no-camera = لا توجد كاميرا: افتح صورة أو الصق الدعوة

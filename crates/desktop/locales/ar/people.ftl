@@ -136,7 +136,7 @@ people-differ-block = حظر جهة الاتصال هذه
 people-rename-title = بماذا تنادي { $name }؟
 people-rename-text = لا يرى هذا الاسم أحد غيرك.
 people-rename-field = الاسم
-people-rename-go = تغيير الاسم
+people-rename-go = إعادة التسمية
 people-rename-empty = اكتب اسمًا.
 people-rename-twice = في قائمتك شخص آخر بالاسم نفسه.
 
@@ -152,3 +152,19 @@ people-block-in = لن يصلك شيء مما يكتبه { $name }، ولن يم
 people-block-told = لن يُخبَر بذلك، لكنه قد يلاحظ أن رسائله لا تصل.
 people-block-kept = تبقى رسائلك. يمكنك إلغاء حظر { $name } متى شئت، وقد يصلك حينها ما كتبه في أثناء الحظر.
 people-block-go = حظر { $name }
+
+people-sheet-title = ورقة الاستعادة
+people-sheet-text = اطبعها أو احفظها أو دوّنها، وأبقِها بعيدًا عن هذا الحاسوب. من يملكها يستطيع أن يحلّ محلك. لن تُعرض مرة أخرى.
+people-sheet-pending = لن يتغير شيء حتى تؤكد.
+people-sheet-confirm = حفظتها بأمان
+
+contact-title = تفاصيل جهة الاتصال
+contact-open-chat = فتح المحادثة
+contact-safety-number = رقم الأمان
+contact-verified = تم التحقق
+contact-unverified = لم يتم التحقق
+contact-mute = كتم الإشعارات
+contact-no-relay = لا مرحّل
+contact-no-relay-means = تصل الرسائل مباشرة أو عبر جهة اتصال مشتركة.
+contact-relay-untried = لم يُجرَّب بعد
+contact-added = أُضيف: { $date }

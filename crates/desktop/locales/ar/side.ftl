@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = إضافة شخص
+side-profile = ملفك الشخصي
 side-somebody = شخص جديد
 
 side-says-hello = يلقي التحية
@@ -34,7 +35,7 @@ side-asks = يطلب أن يكون من جهات اتصالك
 
 side-nearby = بالقرب منك
 side-say-hello = إلقاء التحية
-side-wants = يريد التحدث
+side-add-back = إضافة
 side-nobody-near = لا أحد آخر حاليًا
 side-looking = جارٍ البحث حولك على شبكة Wi-Fi هذه. من يفتح torTalk يظهر هنا.
 side-hidden = اخترت ألا يراك أحد، لذلك لا يظهر أحد هنا.
@@ -58,25 +59,26 @@ side-you = أنت:
 
 side-menu = خيارات { $name }
 side-really = هل هذا { $name } حقًا؟
-side-rename = تغيير الاسم
+side-rename = إعادة التسمية
 side-mute = كتم الصوت
 side-unmute = إلغاء كتم الصوت
 side-block = حظر…
 side-remove = إزالة من جهات الاتصال…
 
 side-safety = الأمان
-side-safety-off = متوقف · المرحّلات ترى مكانك
+side-safety-off = متوقف · المرحّلات ترى عنوان IP
+side-safety-idle = متوقف · دون Tor
 side-safety-starting = لا يخرج شيء بعد · { $percent } %
 side-safety-on = يعمل · مكانك مخفي عن المرحّلات
-side-safety-local = يعمل · من على شبكة Wi-Fi هذه فقط
+side-safety-local = لا Tor · الشبكة المحلية فقط
 side-safety-later = ليس بعد · أعد تشغيل torTalk
-side-safety-failed = خلل · لا يُرسل شيء
+side-safety-failed = لا Tor · لا يُرسل شيء
 
-side-safety-off-means = تحتفظ المرحّلات برسائلك حتى يعود أصحابها. وهي ترى المكان الذي تتصل منه.
+side-safety-off-means = يرسل الأمان كل ما يغادر شبكتك المحلية عبر Tor، فيخفي عنوان IP عن المرحّلات وجهات الاتصال. تستغرق الرسائل وقتًا أطول، ولا يُعثر على القريبين إلا في الشبكات التي تثق بها.
 side-safety-on-means = كل ما يخرج من شبكة Wi-Fi هذه يمر عبر Tor الذي يخفي من أين أتى.
 side-safety-later-means = برنامج آخر يشغّل torTalk لهذه النافذة. يسري الأمان فور إعادة تشغيل ذلك البرنامج.
 side-safety-starting-means = لا يخرج شيء من شبكة Wi-Fi هذه حتى يجهز Tor.
-side-safety-failed-title = خلل في الأمان
+side-safety-no-tor = Tor غير متصل
 side-safety-turn-off = إيقاف
 side-safety-turn-on = تشغيل
 side-safety-turning-on = لم يعمل بعد · لحظة
@@ -110,3 +112,5 @@ side-keys-this = هذه القائمة
 
 side-elsewhere = torTalk الخاص بك مفتوح على حاسوب آخر أيضًا. تصل كل رسالة إلى واحد منهما فقط: أغلق torTalk على أحدهما.
 side-elsewhere-before = استُخدم torTalk الخاص بك على حاسوب آخر، أو أُعيدت نسخة أقدم منه. استخدمه على حاسوب واحد فقط: كل رسالة تصل إلى واحد فقط.
+side-drafts-unsaved = مسوداتك أطول من أن تُحفظ وستضيع عند الخروج. أرسل بعضها أو اختصره.
+side-key-change = جارٍ تشفير محادثاتك بمفتاح جديد: { $percent } ٪

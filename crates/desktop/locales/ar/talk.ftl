@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = هنا الآن
-talk-away-friends = ليس هنا · الأصدقاء يحملون رسائلك
+talk-away-friends = ليس هنا · الرسائل تنتظره أو تنتظر جهة اتصال مشتركة
 talk-away-relay = ليس هنا · المرحّل يحتفظ برسائلك
+talk-away-relay-untried = ليس هنا · سيجرّب torTalk مرحّله
+talk-away-relay-failed = ليس هنا · يتعذّر استخدام مرحّله
+talk-relay-plain = تنتظر الرسائل إلى { $name } على هذا الحاسوب: المرحّل { $address } غير مشفّر، لذا لا يُستخدم.
+talk-relay-plain-ask = اطلب من { $name } استخدام مرحّل https:// أو onion.
+talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https:// أو onion، أو أضف { $url } إلى المرحّلات في الإعدادات واسمح باتصال غير مشفّر.
+talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة، وتصل الرسائل أيضًا حين تكونان على الشبكة نفسها.
 talk-not-accepted = لم يقبل بعد
 talk-moved = لديه مفتاح جديد: قارنا الأرقام
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
@@ -20,11 +26,12 @@ talk-asked-again = { $count ->
 talk-too-much = يكتب { $name } كثيرًا حتى إن الباقي ينتظر، وإلا امتلأ هذا القرص. الحظر ينهي ذلك.
 talk-given-up = تخلّى { $name } عن مفتاحه. من يكتب به شخص آخر.
 
-talk-safety-off = الأمان متوقف · المرحّلات ترى مكانك
+talk-safety-off = الأمان متوقف · المرحّلات ترى عنوان IP
+talk-safety-idle = الأمان متوقف
 talk-safety-starting = الأمان يعمل · لا يخرج شيء حتى يجهز Tor
 talk-safety-on = الأمان يعمل · مكانك مخفي عن المرحّلات
-talk-safety-local = الأمان يعمل · القريبون منك فقط
-talk-safety-failed = خلل في الأمان · لا يُرسل شيء
+talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
+talk-safety-failed = Tor غير متصل · لا يُرسل شيء
 talk-away-no-tor = ليس هنا · لا يخرج شيء حتى يعمل Tor
 talk-safety-turning-on = لم يعمل الأمان بعد
 talk-safety-turning-off = يجري إيقاف الأمان
@@ -37,7 +44,7 @@ talk-hits = { $at } من { $count }
 talk-no-hits = لا نتائج
 
 talk-is-it = هل هذا { $name } حقًا؟
-talk-rename = تغيير الاسم
+talk-rename = إعادة التسمية
 talk-mute = كتم الصوت
 talk-unmute = إلغاء كتم الصوت
 talk-block = حظر
@@ -80,6 +87,19 @@ talk-up = { $count ->
 
 talk-write-to = اكتب إلى { $name }
 talk-send = إرسال
+talk-emoji = رموز تعبيرية
+talk-emoji-search = ابحث عن رمز (بالإنجليزية)
+talk-emoji-none = لا نتائج
+talk-emoji-tone = لون البشرة
+talk-emoji-smileys = وجوه
+talk-emoji-people = أشخاص
+talk-emoji-nature = حيوانات وطبيعة
+talk-emoji-food = طعام وشراب
+talk-emoji-travel = سفر وأماكن
+talk-emoji-activities = أنشطة
+talk-emoji-objects = أشياء
+talk-emoji-symbols = رموز
+talk-emoji-flags = أعلام
 talk-too-long = { $count ->
     [zero] الطول مناسب
     [one] أطول من اللازم بحرف واحد
@@ -155,10 +175,14 @@ talk-link-copy = نسخ العنوان
 
 talk-choose = اختر محادثة
 talk-choose-hint = أو ألقِ التحية على شخص قريب.
-talk-choose-alone = تنتظر رسائلك هنا حتى يمكنها أن تنطلق.
+talk-choose-alone = اختر محادثة من القائمة.
 talk-empty = لا أحد هنا بعد
 talk-empty-hint =
     من لديهم torTalk على شبكة Wi-Fi هذه يظهرون تلقائيًا.
     ولغيرهم توجد دعوة.
 talk-add = إضافة شخص
 talk-why-nobody = لماذا لا أرى أحدًا؟
+talk-empty-nearby = هناك أشخاص بالقرب منك
+talk-empty-nearby-hint = اختر شخصًا من القائمة وألقِ التحية.
+talk-empty-request = لديك طلب اتصال
+talk-empty-request-hint = افتحه في أعلى القائمة.

@@ -2,28 +2,6 @@
 
 today = Heute
 yesterday = Gestern
-monday = Mo
-tuesday = Di
-wednesday = Mi
-thursday = Do
-friday = Fr
-saturday = Sa
-sunday = So
-january = Jan.
-february = Feb.
-march = März
-april = Apr.
-may = Mai
-june = Juni
-july = Juli
-august = Aug.
-september = Sept.
-october = Okt.
-november = Nov.
-december = Dez.
-date = { $day }. { $month }
-date-with-year = { $day }. { $month } { $year }
-weekday-and-date = { $weekday }, { $date }
 day-and-time = { $day } { $time }
 
 back = Zurück
@@ -32,6 +10,11 @@ cancel = Abbrechen
 more = Mehr
 search = Suchen
 settings = Einstellungen
+edit-cut = Ausschneiden
+edit-copy = Kopieren
+edit-paste = Einfügen
+edit-select-all = Alles auswählen
+edit-too-long = Nichts wurde eingefügt: Dieses Feld fasst höchstens { $limit } KB Text. Füge einen kürzeren Teil ein.
 
 title-unread = ({ $count }) torTalk
 notify-new = Neue Nachricht
@@ -42,7 +25,12 @@ tray-pause = Mitteilungen pausieren
 tray-quit = torTalk beenden
 
 machine-invite-file = torTalk-Einladung
-machine-saved = Liegt jetzt in { $file }
+machine-saved = Gespeichert unter { $file }
+machine-sheet-file = torTalk-Wiederherstellungsblatt
+machine-sheet-saved = Gespeichert unter { $file }. Verschiebe die Datei von diesem Computer weg.
+machine-sheet-copied = Kopiert. Andere Apps können die Zwischenablage lesen: Füge es jetzt an einem sicheren Ort ein.
+machine-no-printer = Kein Druckdialog und kein PDF-Betrachter gefunden. Speichere das Blatt oder schreibe es ab.
+machine-no-browser = Es konnte kein Browser geöffnet werden. Lege einen Standardbrowser fest oder kopiere den Link.
 machine-not-copied = Bilder lassen sich hier nicht kopieren. Speichere es stattdessen
 machine-no-dialog = Hier gibt es kein Fenster zum Auswählen von Dateien. Zieh das Bild in dieses Fenster
 machine-no-camera = Keine Kamera gefunden. Öffne ein Bild oder füg die Einladung ein

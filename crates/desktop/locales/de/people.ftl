@@ -136,7 +136,7 @@ people-differ-block = Diesen Kontakt blockieren
 people-rename-title = Wie nennst du { $name }?
 people-rename-text = Diesen Namen siehst nur du.
 people-rename-field = Name
-people-rename-go = Namen ändern
+people-rename-go = Umbenennen
 people-rename-empty = Schreib einen Namen.
 people-rename-twice = So heißt schon jemand in deiner Liste.
 
@@ -152,3 +152,19 @@ people-block-in = Was { $name } schreibt, kommt nicht bei dir an, und du kannst 
 people-block-told = Die Person erfährt nichts davon, kann aber merken, dass nichts ankommt.
 people-block-kept = Deine Nachrichten bleiben. Du kannst { $name } jederzeit wieder freigeben. Was bis dahin geschrieben wird, kann dann noch kommen.
 people-block-go = { $name } blockieren
+
+people-sheet-title = Dein Wiederherstellungsblatt
+people-sheet-text = Drucke, speichere oder notiere es und bewahre es getrennt von diesem Computer auf. Wer es hat, kann deinen Platz einnehmen. Es wird nicht noch einmal angezeigt.
+people-sheet-pending = Bis du bestätigst, ändert sich nichts.
+people-sheet-confirm = Sicher verwahrt
+
+contact-title = Kontaktdetails
+contact-open-chat = Chat öffnen
+contact-safety-number = Sicherheitsnummer
+contact-verified = Überprüft
+contact-unverified = Nicht überprüft
+contact-mute = Benachrichtigungen stummschalten
+contact-no-relay = Kein Relay
+contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
+contact-relay-untried = Noch nicht versucht
+contact-added = Hinzugefügt: { $date }

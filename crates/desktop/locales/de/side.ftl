@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = Jemanden hinzufügen
+side-profile = Dein Profil
 side-somebody = Jemand Neues
 
 side-says-hello = Sagt Hallo
@@ -26,7 +27,7 @@ side-asks = möchte dein Kontakt sein
 
 side-nearby = In der Nähe
 side-say-hello = Hallo sagen
-side-wants = Möchte reden
+side-add-back = Hinzufügen
 side-nobody-near = Im Moment sonst niemand
 side-looking = Schaut sich in diesem Wi-Fi um. Wer torTalk öffnet, erscheint hier.
 side-hidden = Du willst von niemandem gesehen werden, deshalb erscheint auch hier niemand.
@@ -46,25 +47,26 @@ side-you = Du:
 
 side-menu = Was du mit { $name } tun kannst
 side-really = Ist das wirklich { $name }?
-side-rename = Namen ändern
+side-rename = Umbenennen
 side-mute = Stummschalten
 side-unmute = Ton wieder an
 side-block = Blockieren…
 side-remove = Aus Kontakten entfernen…
 
 side-safety = Schutz
-side-safety-off = Aus · Relays sehen, wo du bist
+side-safety-off = Aus · Relays sehen deine IP
+side-safety-idle = Aus · Tor wird nicht genutzt
 side-safety-starting = Noch geht nichts raus · { $percent } %
 side-safety-on = An · Ort vor Relays verborgen
-side-safety-local = An · nur Leute in diesem Wi-Fi
+side-safety-local = Kein Tor · nur lokales Netz
 side-safety-later = Noch nicht · starte torTalk neu
-side-safety-failed = Gestört · nichts wird gesendet
+side-safety-failed = Kein Tor · nichts wird gesendet
 
-side-safety-off-means = Relays heben deine Nachrichten auf, bis die Leute wieder da sind. Sie sehen, von wo du sie erreichst.
+side-safety-off-means = Der Schutz leitet alles, was dein lokales Netz verlässt, über Tor. So bleibt deine IP-Adresse vor Relays und Kontakten verborgen. Nachrichten brauchen länger, und Leute in der Nähe werden nur in Netzen gefunden, denen du vertraust.
 side-safety-on-means = Was über dieses Wi-Fi hinausgeht, geht durch Tor. Tor verbirgt, woher es kommt.
 side-safety-later-means = Ein anderes Programm führt torTalk für dieses Fenster aus. Der Schutz gilt, sobald es neu gestartet ist.
 side-safety-starting-means = Nichts verlässt dieses Wi-Fi, bis Tor bereit ist.
-side-safety-failed-title = Der Schutz geht gerade nicht
+side-safety-no-tor = Tor ist nicht verbunden
 side-safety-turn-off = Ausschalten
 side-safety-turn-on = Einschalten
 side-safety-turning-on = Noch nicht an · einen Moment
@@ -98,3 +100,5 @@ side-keys-this = Diese Liste
 
 side-elsewhere = Dein torTalk läuft auch auf einem anderen Computer. Jede Nachricht kommt nur auf einem davon an: Beende torTalk auf einem.
 side-elsewhere-before = Dein torTalk lief auf einem anderen Computer, oder eine ältere Kopie davon wurde zurückgelegt. Nutze es nur auf einem Computer: Jede Nachricht kommt nur auf einem an.
+side-drafts-unsaved = Deine Entwürfe sind zu lang zum Speichern und gehen beim Beenden verloren. Sende oder kürze einige.
+side-key-change = Deine Chats werden mit einem neuen Schlüssel verschlüsselt: { $percent } %

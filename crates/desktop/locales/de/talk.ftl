@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = Gerade hier
-talk-away-friends = Nicht da · Freunde nehmen Nachrichten mit
+talk-away-friends = Nicht da · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
 talk-away-relay = Nicht da · Relay hebt Nachrichten auf
+talk-away-relay-untried = Nicht da · torTalk versucht es über ihr Relay
+talk-away-relay-failed = Nicht da · ihr Relay ist nicht nutzbar
+talk-relay-plain = Nachrichten an { $name } warten auf diesem Computer: Das Relay { $address } ist unverschlüsselt und wird nicht genutzt.
+talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
+talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
+talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter; Nachrichten kommen auch an, wenn ihr im selben Netz seid.
 talk-not-accepted = Hat noch nicht angenommen
 talk-moved = Hat einen neuen Schlüssel: Vergleicht die Zahlen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
@@ -16,11 +22,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
 talk-given-up = { $name } hat den eigenen Schlüssel aufgegeben. Wer damit schreibt, ist jemand anderes.
 
-talk-safety-off = Schutz ist aus · Relays sehen, wo du bist
+talk-safety-off = Schutz ist aus · Relays sehen deine IP-Adresse
+talk-safety-idle = Schutz ist aus
 talk-safety-starting = Schutz ist an · nichts geht raus, bis Tor bereit ist
 talk-safety-on = Schutz ist an · Relays sehen nicht, wo du bist
-talk-safety-local = Schutz ist an · nur Leute in der Nähe
-talk-safety-failed = Schutz geht gerade nicht · nichts wird gesendet
+talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
+talk-safety-failed = Tor ist nicht verbunden · nichts wird gesendet
 talk-away-no-tor = Nicht da · nichts geht raus, bis Tor geht
 talk-safety-turning-on = Schutz ist noch nicht an
 talk-safety-turning-off = Schutz wird ausgeschaltet
@@ -33,7 +40,7 @@ talk-hits = { $at } von { $count }
 talk-no-hits = Nichts gefunden
 
 talk-is-it = Ist das wirklich { $name }?
-talk-rename = Namen ändern
+talk-rename = Umbenennen
 talk-mute = Stummschalten
 talk-unmute = Ton wieder an
 talk-block = Blockieren
@@ -66,6 +73,19 @@ talk-up = { $count ->
 
 talk-write-to = An { $name } schreiben
 talk-send = Senden
+talk-emoji = Emoji
+talk-emoji-search = Emoji suchen (auf Englisch)
+talk-emoji-none = Keine Ergebnisse
+talk-emoji-tone = Hautton
+talk-emoji-smileys = Smileys
+talk-emoji-people = Menschen
+talk-emoji-nature = Tiere und Natur
+talk-emoji-food = Essen und Trinken
+talk-emoji-travel = Reisen und Orte
+talk-emoji-activities = Aktivitäten
+talk-emoji-objects = Objekte
+talk-emoji-symbols = Symbole
+talk-emoji-flags = Flaggen
 talk-too-long = { $count ->
     [one] { $count } Zeichen zu lang
    *[other] { $count } Zeichen zu lang
@@ -129,10 +149,14 @@ talk-link-copy = Adresse kopieren
 
 talk-choose = Wähl einen Chat
 talk-choose-hint = Oder sag jemandem in der Nähe Hallo.
-talk-choose-alone = Deine Nachrichten warten hier, bis sie loskönnen.
+talk-choose-alone = Wähle eine Unterhaltung aus der Liste.
 talk-empty = Noch niemand da
 talk-empty-hint =
     Leute mit torTalk in diesem Wi-Fi erscheinen von selbst.
     Für alle anderen gibt es eine Einladung.
 talk-add = Jemanden hinzufügen
 talk-why-nobody = Warum sehe ich niemanden?
+talk-empty-nearby = Es sind Leute in der Nähe
+talk-empty-nearby-hint = Wähle jemanden aus der Liste und sag Hallo.
+talk-empty-request = Du hast eine Kontaktanfrage
+talk-empty-request-hint = Öffne sie oben in der Liste.

@@ -2,31 +2,6 @@
 
 today = Today
 yesterday = Yesterday
-monday = Mon
-tuesday = Tue
-wednesday = Wed
-thursday = Thu
-friday = Fri
-saturday = Sat
-sunday = Sun
-january = Jan
-february = Feb
-march = Mar
-april = Apr
-may = May
-june = Jun
-july = Jul
-august = Aug
-september = Sep
-october = Oct
-november = Nov
-december = Dec
-# 12 Mar
-date = { $day } { $month }
-# 12 Mar 2025
-date-with-year = { $day } { $month } { $year }
-# Thu, 12 Mar
-weekday-and-date = { $weekday }, { $date }
 # Yesterday 15:57
 day-and-time = { $day } { $time }
 
@@ -36,6 +11,11 @@ cancel = Cancel
 more = More
 search = Search
 settings = Settings
+edit-cut = Cut
+edit-copy = Copy
+edit-paste = Paste
+edit-select-all = Select all
+edit-too-long = Nothing was inserted: this field holds at most { $limit } KB of text. Paste a shorter part.
 
 # The title of the window with unread messages.
 title-unread = ({ $count }) torTalk
@@ -48,7 +28,12 @@ tray-quit = Quit torTalk
 
 # The name of a file, without its ending.
 machine-invite-file = torTalk invite
-machine-saved = It is in { $file }
+machine-saved = Saved to { $file }
+machine-sheet-file = torTalk recovery sheet
+machine-sheet-saved = Saved to { $file }. Move the file off this computer.
+machine-sheet-copied = Copied. Other apps can read the clipboard, so paste it somewhere safe now.
+machine-no-printer = No print dialog or PDF viewer was found. Save the sheet or write it down.
+machine-no-browser = No browser could be opened. Set a default browser, or copy the link.
 machine-not-copied = This desktop does not take pictures: save it instead
 machine-no-dialog = There is no window for choosing files here: drag the picture into this window
 machine-no-camera = There is no camera: open a picture, or paste the invite

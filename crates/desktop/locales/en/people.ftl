@@ -158,7 +158,7 @@ people-differ-block = Block this contact
 people-rename-title = What do you call { $name }?
 people-rename-text = Only you see this name.
 people-rename-field = Name
-people-rename-go = Change the name
+people-rename-go = Rename
 people-rename-empty = Write a name.
 people-rename-twice = Somebody else in your list is called so, too.
 
@@ -174,3 +174,23 @@ people-block-in = Nothing that { $name } writes reaches you, and you cannot writ
 people-block-told = They are not told, but can notice that nothing arrives.
 people-block-kept = Your messages stay. You can unblock { $name } at any time; what they write until then can still come.
 people-block-go = Block { $name }
+
+## The recovery sheet
+
+people-sheet-title = Your recovery sheet
+people-sheet-text = Print it, save it or write it down, and keep it apart from this computer. Anyone who has it can take your place. It is not shown again.
+people-sheet-pending = Nothing changes until you confirm.
+people-sheet-confirm = I have stored it safely
+
+## The contact page
+
+contact-title = Contact details
+contact-open-chat = Open chat
+contact-safety-number = Safety number
+contact-verified = Verified
+contact-unverified = Not verified
+contact-mute = Mute notifications
+contact-no-relay = No relay
+contact-no-relay-means = Messages arrive directly, or through a mutual contact.
+contact-relay-untried = Not tried yet
+contact-added = Added: { $date }

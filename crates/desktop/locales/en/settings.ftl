@@ -21,16 +21,18 @@ settings-visible-everyone = Everybody
 settings-visible-contacts = Contacts
 settings-visible-nobody = Nobody
 settings-visible-everyone-means = Everybody with torTalk on this Wi-Fi sees your name.
-settings-visible-contacts-means = You answer your contacts. Others learn nothing.
+settings-visible-contacts-means = Only contacts see who you are. Others can see that torTalk runs on this computer.
 settings-visible-nobody-means = Nobody on this Wi-Fi finds you, and you find nobody.
+settings-visible-untrusted = Safety is on and no network here is trusted, so nobody nearby sees you now.
 settings-carry = Take messages along for friends
 settings-carry-means = They are sealed: you cannot read them. { $count ->
     [0] You have none with you now.
     [one] You have one with you now.
    *[other] You have { $count } with you now.
 }
-settings-read = Let people know when you have read something
-settings-read-means = Off: they see that it came, not that you read it.
+settings-read = Read receipts
+settings-read-on = Contacts see when you have read their messages.
+settings-read-off = Contacts see that a message arrived, but not that you read it.
 settings-blocked = Blocked people
 settings-blocked-means = { $count ->
     [0] Nobody
@@ -55,6 +57,10 @@ settings-size-also = zoom scale larger smaller text
 settings-size-means = Ctrl + and Ctrl − do it, too.
 settings-language = Language
 settings-language-system = As the system
+settings-clock = Time format
+settings-clock-system = System default
+settings-clock-12 = 12-hour
+settings-clock-24 = 24-hour
 settings-notifications = Notifications
 settings-notifications-also = sound bell alert message
 settings-notifications-means = What others can see who look at your screen.
@@ -68,8 +74,8 @@ settings-background-means = Messages come in, and you take some along for friend
 
 settings-passphrase = Passphrase
 settings-passphrase-also = password lock protect encrypt
-settings-passphrase-means = Nobody who takes this computer can read your chats.
-settings-passphrase-is-set = It is asked for when torTalk starts.
+settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
+settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
 settings-passphrase-other = Another program runs torTalk for this window. End it to change the passphrase.
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…
@@ -88,6 +94,9 @@ settings-passphrase-remove = Remove passphrase
 settings-passphrase-remove-it = Remove it…
 settings-passphrase-show = Show
 settings-passphrase-hide = Hide
+settings-lock = Lock
+settings-lock-now = Lock now
+settings-lock-means = Nothing is sent or received until you enter the passphrase again.
 
 settings-recovery-title = Lost or stolen
 settings-recovery = Recovery code
@@ -99,10 +108,8 @@ settings-recovery-make = Make one
 settings-recovery-another = Make another…
 settings-recovery-another-means = Contacts who know the first one believe no other. Make another one only if the paper is gone: it is good for people whom you add from now on.
 settings-recovery-another-now = Make another one
-settings-recovery-write = Write this down now. It is not shown again.
 settings-recovery-code = Recovery code
 settings-recovery-address = My address
-settings-recovery-written = I have written it down
 settings-recovery-begin = What to do…
 settings-recovery-group = Look at group { $group } again
 settings-recovery-wrong = Compare all groups with your paper
@@ -138,8 +145,8 @@ settings-relay-remove = Remove { $url }
 # The relay showed this key when it was first reached, and has to have it ever after.
 settings-relay-key = Remembered by its key { $key }…
 settings-relay-insecure = Others may listen on the way to it
-settings-relay-open = Others may listen on the way
-settings-relay-open-means = They see that you use this relay, not what you write.
+settings-relay-open = Allow an unencrypted connection
+settings-relay-open-means = Others on the network see that you use this relay, but not what you write.
 # how: how it stands with a relay that came with somebody's invite
 settings-relay-adopted = { $how }. It came with an invite.
 settings-relay-up = Reachable
@@ -179,7 +186,7 @@ settings-tor-off = Not used now
 settings-tor-starting = Getting ready · { $percent } %
 settings-tor-private = Works, started by torTalk
 settings-tor-running = Works, at { $at }
-settings-tor-fails = Does not work
+settings-tor-fails = Not connected
 # Whether contacts can link with one through Tor.
 settings-service = Without a relay
 settings-service-up = Contacts reach you through Tor.
@@ -198,11 +205,12 @@ settings-bridge-wrong = There is no bridge in this. One has an address in it, su
 settings-more-means = Port, networks, addresses of people
 settings-port = Port
 settings-port-any = Any that is free
-settings-port-means = People reach you on port { $port } now.
-settings-port-none = People cannot reach you at the moment.
+settings-port-means = torTalk listens on port { $port }.
+settings-port-none = torTalk is not listening on any port.
 settings-port-wrong = A port is a number from 1024 to 65535
 settings-interfaces = Use every network that fits
-settings-interfaces-means = Off: choose which. Tunnels and virtual networks are left out at first.
+settings-interfaces-on = All networks except tunnels and virtual ones are used.
+settings-interfaces-off = Only the networks selected below are used.
 settings-interface-gone = Not there at the moment
 settings-peers = People at a fixed address
 settings-peers-means = For a network on which people do not find each other by themselves.
@@ -211,7 +219,8 @@ settings-peer-wrong = Write it like this: 192.168.1.7:45454
 settings-peer-add = Add
 settings-peer-remove = Remove { $address }
 settings-hello = Let strangers know that their hello came
-settings-hello-means = Off: they learn nothing until you accept.
+settings-hello-on = Strangers see that their request arrived.
+settings-hello-off = Strangers get no receipt until you accept.
 
 settings-about = About
 settings-folder = Where your chats are

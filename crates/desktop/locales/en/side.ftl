@@ -2,6 +2,7 @@
 
 # Opens the dialog with the own invite.
 side-add = Add somebody
+side-profile = Your profile
 # Somebody whose name is not known (yet).
 side-somebody = Somebody new
 
@@ -37,8 +38,7 @@ side-asks = asks to be a contact
 side-nearby = Nearby
 # Opens a page on which one writes to somebody nearby.
 side-say-hello = Say hello
-# Somebody nearby has accepted us as a contact already.
-side-wants = Wants to talk
+side-add-back = Add contact
 side-nobody-near = Nobody else at the moment
 side-looking = Looking around on this Wi-Fi. Whoever opens torTalk appears here.
 # The own setting is that nobody may see one.
@@ -63,7 +63,7 @@ side-you = You:
 # The menu of a conversation.
 side-menu = What to do with { $name }
 side-really = Is this really { $name }?
-side-rename = Change the name
+side-rename = Rename
 side-mute = Mute
 side-unmute = Make a sound again
 side-block = Block…
@@ -71,19 +71,20 @@ side-remove = Remove from contacts…
 
 # The switch that keeps everything that leaves the local network within Tor.
 side-safety = Safety
-side-safety-off = Off · relays see your location
+side-safety-off = Off · relays see your IP address
+side-safety-idle = Off · Tor is not used
 side-safety-starting = Nothing leaves yet · { $percent } %
 side-safety-on = On · location hidden from relays
-side-safety-local = On · only people on this Wi-Fi
+side-safety-local = No Tor · local network only
 side-safety-later = Not yet · start torTalk anew
-side-safety-failed = Not working · nothing is sent
+side-safety-failed = No Tor · nothing is sent
 
-side-safety-off-means = Relays keep your messages until people come back. They see from where you reach them.
+side-safety-off-means = Safety sends everything that leaves your local network through Tor, which hides your IP address from relays and contacts. Messages take longer, and people nearby are found only on networks that you trust.
 # Tor is a name: the network that hides from where somebody comes.
 side-safety-on-means = Everything that goes beyond this Wi-Fi goes through Tor, which hides from where it comes.
 side-safety-later-means = Another program runs torTalk for this window. Safety holds as soon as that program is started anew.
 side-safety-starting-means = Nothing leaves this Wi-Fi until Tor is ready.
-side-safety-failed-title = Safety is not working
+side-safety-no-tor = Tor is not connected
 side-safety-turn-off = Turn off
 side-safety-turn-on = Turn on
 side-safety-turning-on = Not on yet · one moment
@@ -121,3 +122,5 @@ side-keys-this = This list
 # Above everything, while two computers share one profile.
 side-elsewhere = Your torTalk is in use on another computer, too. Each message reaches only one of them: quit torTalk on one.
 side-elsewhere-before = Your torTalk was in use on another computer, or an older copy of it was put back. Use it on one computer only: each message reaches just one.
+side-drafts-unsaved = Your drafts are too long to be saved and will be lost when you quit. Send or shorten some of them.
+side-key-change = Encrypting your chats with a new key: { $percent } %

@@ -2,9 +2,15 @@
 
 # What stands under somebody's name.
 talk-here = Here now
-talk-away-friends = Away · friends take your messages along
+talk-away-friends = Away · messages wait for them or a mutual contact
 # A relay is a computer that keeps messages until people come back.
 talk-away-relay = Away · the relay keeps your messages
+talk-away-relay-untried = Away · torTalk will try their relay
+talk-away-relay-failed = Away · their relay cannot be used
+talk-relay-plain = Messages to { $name } wait on this computer: their relay { $address } is not encrypted, so it is not used.
+talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
+talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
+talk-relay-failed = The relay of { $name } ({ $address }) cannot be used. { $why }. torTalk keeps trying; messages also arrive when you are on the same network.
 talk-not-accepted = Has not accepted yet
 talk-moved = Has a new key: compare the numbers
 talk-claimed = Somebody else claims to be them, too: call them and ask
@@ -20,11 +26,12 @@ talk-given-up = { $name } has given up their key. Whoever writes with it is some
 
 # The state of Safety, where the list with its switch is out of view. Relays are
 # computers that keep messages until people come back.
-talk-safety-off = Safety is off · relays see your location
+talk-safety-off = Safety is off · relays see your IP address
+talk-safety-idle = Safety is off
 talk-safety-starting = Safety is on · nothing leaves until Tor is ready
 talk-safety-on = Safety is on · location hidden from relays
-talk-safety-local = Safety is on · only people nearby
-talk-safety-failed = Safety is not working · nothing is sent
+talk-safety-local = Tor is not connected · local network only
+talk-safety-failed = Tor is not connected · nothing is sent
 # Beside the name of somebody who is not there, while Tor does not work.
 talk-away-no-tor = Away · nothing leaves until Tor works
 talk-safety-turning-on = Safety is not on yet
@@ -39,7 +46,7 @@ talk-no-hits = Nothing found
 
 # The menu of a conversation.
 talk-is-it = Is this really { $name }?
-talk-rename = Change the name
+talk-rename = Rename
 talk-mute = Mute
 talk-unmute = Make sounds again
 talk-block = Block
@@ -77,6 +84,19 @@ talk-up = { $count ->
 # The field to write in.
 talk-write-to = Write to { $name }
 talk-send = Send
+talk-emoji = Emoji
+talk-emoji-search = Search emoji
+talk-emoji-none = No results
+talk-emoji-tone = Skin tone
+talk-emoji-smileys = Smileys
+talk-emoji-people = People and body
+talk-emoji-nature = Animals and nature
+talk-emoji-food = Food and drink
+talk-emoji-travel = Travel and places
+talk-emoji-activities = Activities
+talk-emoji-objects = Objects
+talk-emoji-symbols = Symbols
+talk-emoji-flags = Flags
 talk-too-long = { $count ->
     [one] Too long by { $count } letter
    *[other] Too long by { $count } letters
@@ -149,10 +169,14 @@ talk-link-copy = Copy the address
 # While nobody was chosen.
 talk-choose = Choose a chat
 talk-choose-hint = Or say hello to somebody nearby.
-talk-choose-alone = Your messages wait here until they can leave.
+talk-choose-alone = Select a conversation from the list.
 talk-empty = Nobody here yet
 talk-empty-hint =
     People with torTalk on this Wi-Fi appear by themselves.
     For everybody else there is an invite.
 talk-add = Add somebody
 talk-why-nobody = Why do I see nobody?
+talk-empty-nearby = People are nearby
+talk-empty-nearby-hint = Choose somebody under “Nearby” and say hello.
+talk-empty-request = You have a contact request
+talk-empty-request-hint = Open it at the top of the list.

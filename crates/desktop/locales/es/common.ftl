@@ -2,28 +2,6 @@
 
 today = Hoy
 yesterday = Ayer
-monday = lun
-tuesday = mar
-wednesday = mié
-thursday = jue
-friday = vie
-saturday = sáb
-sunday = dom
-january = ene
-february = feb
-march = mar
-april = abr
-may = may
-june = jun
-july = jul
-august = ago
-september = sept
-october = oct
-november = nov
-december = dic
-date = { $day } { $month }
-date-with-year = { $day } { $month } { $year }
-weekday-and-date = { $weekday }, { $date }
 day-and-time = { $day } { $time }
 
 back = Atrás
@@ -32,6 +10,11 @@ cancel = Cancelar
 more = Más
 search = Buscar
 settings = Ajustes
+edit-cut = Cortar
+edit-copy = Copiar
+edit-paste = Pegar
+edit-select-all = Seleccionar todo
+edit-too-long = No se insertó nada: este campo admite como máximo { $limit } KB de texto. Pega una parte más corta.
 
 title-unread = ({ $count }) torTalk
 notify-new = Mensaje nuevo
@@ -42,7 +25,12 @@ tray-pause = Pausar notificaciones
 tray-quit = Salir de torTalk
 
 machine-invite-file = Invitación de torTalk
-machine-saved = Está en { $file }
+machine-saved = Guardado en { $file }
+machine-sheet-file = Hoja de recuperación de torTalk
+machine-sheet-saved = Guardada en { $file }. Saca el archivo de este ordenador.
+machine-sheet-copied = Copiada. Otras aplicaciones pueden leer el portapapeles: pégala ahora en un lugar seguro.
+machine-no-printer = No se encontró un diálogo de impresión ni un visor de PDF. Guarda la hoja o cópiala a mano.
+machine-no-browser = No se pudo abrir ningún navegador. Elige uno predeterminado o copia el enlace.
 machine-not-copied = Aquí no se pueden copiar imágenes: guárdala
 machine-no-dialog = Aquí no hay ventana para elegir archivos: arrastra la imagen a esta ventana
 machine-no-camera = No hay cámara: abre una imagen o pega la invitación

@@ -136,7 +136,7 @@ people-differ-block = Bloquear este contacto
 people-rename-title = ¿Cómo llamas a { $name }?
 people-rename-text = Este nombre solo lo ves tú.
 people-rename-field = Nombre
-people-rename-go = Cambiar el nombre
+people-rename-go = Cambiar nombre
 people-rename-empty = Escribe un nombre.
 people-rename-twice = Ya hay alguien en tu lista que se llama así.
 
@@ -152,3 +152,19 @@ people-block-in = Nada de lo que escriba { $name } te llegará, y no podrás esc
 people-block-told = Nadie se lo dirá, pero puede notar que nada llega.
 people-block-kept = Tus mensajes se quedan. Puedes desbloquear a { $name } cuando quieras; lo que escriba hasta entonces aún puede llegar.
 people-block-go = Bloquear a { $name }
+
+people-sheet-title = Tu hoja de recuperación
+people-sheet-text = Imprímela, guárdala o anótala, y tenla lejos de este ordenador. Quien la tenga puede suplantarte. No se volverá a mostrar.
+people-sheet-pending = Nada cambia hasta que confirmes.
+people-sheet-confirm = La he guardado bien
+
+contact-title = Datos del contacto
+contact-open-chat = Abrir chat
+contact-safety-number = Número de seguridad
+contact-verified = Verificado
+contact-unverified = Sin verificar
+contact-mute = Silenciar notificaciones
+contact-no-relay = Sin relé
+contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
+contact-relay-untried = Aún sin probar
+contact-added = Añadido: { $date }

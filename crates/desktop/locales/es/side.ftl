@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = Añadir a alguien
+side-profile = Tu perfil
 side-somebody = Alguien nuevo
 
 side-says-hello = Te saluda
@@ -26,7 +27,7 @@ side-asks = quiere ser tu contacto
 
 side-nearby = Cerca
 side-say-hello = Saludar
-side-wants = Quiere hablar
+side-add-back = Añadir
 side-nobody-near = Nadie más por ahora
 side-looking = Buscando en esta red Wi-Fi. Quien abra torTalk aparecerá aquí.
 side-hidden = Has elegido que nadie te vea, por eso aquí no aparece nadie.
@@ -46,25 +47,26 @@ side-you = Tú:
 
 side-menu = Opciones de { $name }
 side-really = ¿Es de verdad { $name }?
-side-rename = Cambiar el nombre
+side-rename = Cambiar nombre
 side-mute = Silenciar
 side-unmute = Volver a sonar
 side-block = Bloquear…
 side-remove = Quitar de los contactos…
 
 side-safety = Seguridad
-side-safety-off = Apagada · los relés te ubican
+side-safety-off = Apagada · los relés ven tu IP
+side-safety-idle = Apagada · no se usa Tor
 side-safety-starting = Aún no sale nada · { $percent } %
 side-safety-on = Activa · los relés no te ubican
-side-safety-local = Activa · solo en esta red Wi-Fi
+side-safety-local = Sin Tor · solo red local
 side-safety-later = Aún no · reinicia torTalk
-side-safety-failed = No funciona · no se envía nada
+side-safety-failed = Sin Tor · no se envía nada
 
-side-safety-off-means = Los relés guardan tus mensajes hasta que vuelve la gente. Ven desde dónde te conectas a ellos.
+side-safety-off-means = Seguridad envía por Tor todo lo que sale de tu red local, lo que oculta tu dirección IP a relés y contactos. Los mensajes tardan más, y solo se encuentra a gente cercana en redes de confianza.
 side-safety-on-means = Todo lo que sale de esta red Wi-Fi pasa por Tor, que oculta de dónde viene.
 side-safety-later-means = Otro programa hace funcionar torTalk para esta ventana. La seguridad valdrá en cuanto se reinicie ese programa.
 side-safety-starting-means = Nada sale de esta red Wi-Fi hasta que Tor esté listo.
-side-safety-failed-title = La seguridad no funciona
+side-safety-no-tor = Tor no está conectado
 side-safety-turn-off = Desactivar
 side-safety-turn-on = Activar
 side-safety-turning-on = Aún no · un momento
@@ -98,3 +100,5 @@ side-keys-this = Esta lista
 
 side-elsewhere = Tu torTalk también está en uso en otro equipo. Cada mensaje llega solo a uno de los dos: cierra torTalk en uno.
 side-elsewhere-before = Tu torTalk se usó en otro equipo, o se restauró una copia antigua. Úsalo en un solo equipo: cada mensaje llega solo a uno.
+side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se perderán al salir. Envía o acorta algunos.
+side-key-change = Cifrando tus chats con una clave nueva: { $percent } %

@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = Está aquí
-talk-away-friends = No está · tus amigos llevan tus mensajes
+talk-away-friends = No está · los mensajes esperan a esta persona o a un contacto común
 talk-away-relay = No está · el relé guarda tus mensajes
+talk-away-relay-untried = No está · torTalk probará su relé
+talk-away-relay-failed = No está · su relé no se puede usar
+talk-relay-plain = Los mensajes para { $name } esperan en este ordenador: su relé { $address } no está cifrado, así que no se usa.
+talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
+talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
+talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo; los mensajes también llegan si estáis en la misma red.
 talk-not-accepted = Aún no ha aceptado
 talk-moved = Tiene una clave nueva: comparen los números
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
@@ -16,11 +22,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenaría este disco. Si lo bloqueas, termina.
 talk-given-up = { $name } ha renunciado a su clave. Quien escriba con ella es otra persona.
 
-talk-safety-off = Seguridad desactivada · los relés ven dónde estás
+talk-safety-off = Seguridad apagada · los relés ven tu dirección IP
+talk-safety-idle = Seguridad apagada
 talk-safety-starting = Seguridad activada · no sale nada hasta que Tor esté listo
 talk-safety-on = Seguridad activada · los relés no ven dónde estás
-talk-safety-local = Seguridad activada · solo gente cercana
-talk-safety-failed = La seguridad no funciona · no se envía nada
+talk-safety-local = Tor no está conectado · solo red local
+talk-safety-failed = Tor no está conectado · no se envía nada
 talk-away-no-tor = No está · no sale nada hasta que Tor funcione
 talk-safety-turning-on = La seguridad aún no está activada
 talk-safety-turning-off = La seguridad se está desactivando
@@ -33,7 +40,7 @@ talk-hits = { $at } de { $count }
 talk-no-hits = No se ha encontrado nada
 
 talk-is-it = ¿Es de verdad { $name }?
-talk-rename = Cambiar el nombre
+talk-rename = Cambiar nombre
 talk-mute = Silenciar
 talk-unmute = Volver a sonar
 talk-block = Bloquear
@@ -66,6 +73,19 @@ talk-up = { $count ->
 
 talk-write-to = Escribir a { $name }
 talk-send = Enviar
+talk-emoji = Emoji
+talk-emoji-search = Buscar emoji (en inglés)
+talk-emoji-none = Sin resultados
+talk-emoji-tone = Tono de piel
+talk-emoji-smileys = Caras
+talk-emoji-people = Personas
+talk-emoji-nature = Animales y naturaleza
+talk-emoji-food = Comida y bebida
+talk-emoji-travel = Viajes y lugares
+talk-emoji-activities = Actividades
+talk-emoji-objects = Objetos
+talk-emoji-symbols = Símbolos
+talk-emoji-flags = Banderas
 talk-too-long = { $count ->
     [one] Sobra { $count } letra
    *[other] Sobran { $count } letras
@@ -129,10 +149,14 @@ talk-link-copy = Copiar la dirección
 
 talk-choose = Elige un chat
 talk-choose-hint = O saluda a alguien cercano.
-talk-choose-alone = Tus mensajes esperan aquí hasta que puedan salir.
+talk-choose-alone = Elige una conversación de la lista.
 talk-empty = Aún no hay nadie
 talk-empty-hint =
     La gente con torTalk en esta red Wi-Fi aparece sola.
     Para los demás hay una invitación.
 talk-add = Añadir a alguien
 talk-why-nobody = ¿Por qué no veo a nadie?
+talk-empty-nearby = Hay gente cerca
+talk-empty-nearby-hint = Elige a alguien de la lista y saluda.
+talk-empty-request = Tienes una solicitud de contacto
+talk-empty-request-hint = Ábrela al principio de la lista.

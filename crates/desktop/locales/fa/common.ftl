@@ -2,28 +2,6 @@
 
 today = امروز
 yesterday = دیروز
-monday = دوشنبه
-tuesday = سه‌شنبه
-wednesday = چهارشنبه
-thursday = پنجشنبه
-friday = جمعه
-saturday = شنبه
-sunday = یکشنبه
-january = ژانویه
-february = فوریه
-march = مارس
-april = آوریل
-may = مه
-june = ژوئن
-july = ژوئیه
-august = اوت
-september = سپتامبر
-october = اکتبر
-november = نوامبر
-december = دسامبر
-date = { $day } { $month }
-date-with-year = { $day } { $month } { $year }
-weekday-and-date = { $weekday } { $date }
 day-and-time = { $day } { $time }
 
 back = بازگشت
@@ -32,6 +10,11 @@ cancel = لغو
 more = بیشتر
 search = جستجو
 settings = تنظیمات
+edit-cut = برش
+edit-copy = کپی
+edit-paste = جای‌گذاری
+edit-select-all = انتخاب همه
+edit-too-long = چیزی درج نشد: این کادر حداکثر { $limit } کیلوبایت متن می‌گیرد. بخش کوتاه‌تری را جای‌گذاری کنید.
 
 title-unread = ({ $count }) torTalk
 notify-new = پیام تازه
@@ -43,6 +26,11 @@ tray-quit = خروج از torTalk
 
 machine-invite-file = دعوت‌نامه torTalk
 machine-saved = در { $file } ذخیره شد
+machine-sheet-file = برگه بازیابی torTalk
+machine-sheet-saved = در { $file } ذخیره شد. فایل را به جایی بیرون از این رایانه منتقل کنید.
+machine-sheet-copied = کپی شد. برنامه‌های دیگر می‌توانند بریده‌دان را بخوانند، پس همین حالا آن را در جای امنی جای‌گذاری کنید.
+machine-no-printer = پنجره چاپ یا نمایشگر PDF پیدا نشد. برگه را ذخیره کنید یا رونویسی کنید.
+machine-no-browser = مرورگری باز نشد. یک مرورگر پیش‌فرض تعیین کنید یا پیوند را کپی کنید.
 machine-not-copied = اینجا نمی‌شود تصویر را کپی کرد؛ به‌جایش ذخیره‌اش کنید
 machine-no-dialog = اینجا پنجره‌ای برای انتخاب فایل نیست؛ تصویر را بکشید و در این پنجره رها کنید
 machine-no-camera = دوربینی پیدا نشد؛ یک تصویر باز کنید یا دعوت‌نامه را بچسبانید

@@ -152,3 +152,19 @@ people-block-in = هر چه { $name } بنویسد به شما نمی‌رسد �
 people-block-told = به او خبر داده نمی‌شود، ولی شاید بفهمد که پیامی نمی‌رسد.
 people-block-kept = پیام‌هایتان می‌ماند. هر وقت بخواهید می‌توانید { $name } را از مسدودی درآورید؛ آنچه تا آن وقت می‌نویسد شاید بعداً برسد.
 people-block-go = مسدود کردن { $name }
+
+people-sheet-title = برگه بازیابی شما
+people-sheet-text = آن را چاپ، ذخیره یا یادداشت کنید و جدا از این رایانه نگه دارید. هر کس آن را داشته باشد می‌تواند جای شما را بگیرد. دوباره نشان داده نمی‌شود.
+people-sheet-pending = تا تأیید نکنید چیزی تغییر نمی‌کند.
+people-sheet-confirm = در جای امن گذاشتم
+
+contact-title = جزئیات مخاطب
+contact-open-chat = باز کردن گفتگو
+contact-safety-number = شماره ایمنی
+contact-verified = تأییدشده
+contact-unverified = تأییدنشده
+contact-mute = بی‌صدا کردن اعلان‌ها
+contact-no-relay = بدون رله
+contact-no-relay-means = پیام‌ها مستقیم یا از راه یک مخاطب مشترک می‌رسند.
+contact-relay-untried = هنوز امتحان نشده
+contact-added = افزوده شده: { $date }

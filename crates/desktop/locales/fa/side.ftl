@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = افزودن یک نفر
+side-profile = نمایه شما
 side-somebody = یک نفر تازه
 
 side-says-hello = سلام می‌کند
@@ -26,7 +27,7 @@ side-asks = می‌خواهد مخاطب شما شود
 
 side-nearby = در نزدیکی
 side-say-hello = سلام کردن
-side-wants = می‌خواهد گفتگو کند
+side-add-back = افزودن
 side-nobody-near = فعلاً کس دیگری نیست
 side-looking = دارد روی این Wi-Fi می‌گردد. هر کس torTalk را باز کند اینجا پیدا می‌شود.
 side-hidden = خواسته‌اید کسی شما را نبیند؛ برای همین اینجا هم کسی پیدا نمی‌شود.
@@ -53,18 +54,19 @@ side-block = مسدود کردن…
 side-remove = حذف از مخاطبان…
 
 side-safety = ایمنی
-side-safety-off = خاموش · رله‌ها می‌بینند کجایید
+side-safety-off = خاموش · رله‌ها IP شما را می‌بینند
+side-safety-idle = خاموش · بدون Tor
 side-safety-starting = هنوز چیزی بیرون نمی‌رود · { $percent } %
 side-safety-on = روشن · رله‌ها نمی‌بینند کجایید
-side-safety-local = روشن · فقط افراد روی این Wi-Fi
+side-safety-local = بدون Tor · فقط شبکه محلی
 side-safety-later = هنوز نه · torTalk را از نو باز کنید
-side-safety-failed = کار نمی‌کند · چیزی فرستاده نمی‌شود
+side-safety-failed = بدون Tor · چیزی ارسال نمی‌شود
 
-side-safety-off-means = رله‌ها پیام‌هایتان را نگه می‌دارند تا افراد برگردند. آن‌ها می‌بینند از کجا وصل می‌شوید.
+side-safety-off-means = ایمنی هر چه را از شبکه محلی بیرون می‌رود از Tor می‌گذراند و نشانی IP شما را از رله‌ها و مخاطبان پنهان می‌کند. پیام‌ها دیرتر می‌رسند و افراد نزدیک فقط در شبکه‌های مورد اعتماد پیدا می‌شوند.
 side-safety-on-means = هر چه از این Wi-Fi بیرون می‌رود از راه Tor می‌گذرد که پنهان می‌کند از کجا آمده است.
 side-safety-later-means = برنامه دیگری torTalk را برای این پنجره اجرا می‌کند. همین که آن برنامه از نو باز شود، ایمنی برقرار می‌شود.
 side-safety-starting-means = تا Tor آماده نشود، چیزی از این Wi-Fi بیرون نمی‌رود.
-side-safety-failed-title = ایمنی کار نمی‌کند
+side-safety-no-tor = Tor متصل نیست
 side-safety-turn-off = خاموش کردن
 side-safety-turn-on = روشن کردن
 side-safety-turning-on = هنوز روشن نیست · یک لحظه
@@ -98,3 +100,5 @@ side-keys-this = همین فهرست
 
 side-elsewhere = torTalk شما روی رایانهٔ دیگری هم باز است. هر پیام فقط به یکی از آن دو می‌رسد: torTalk را روی یکی ببندید.
 side-elsewhere-before = torTalk شما روی رایانهٔ دیگری به کار رفته، یا نسخه‌ای قدیمی از آن بازگردانده شده است. فقط روی یک رایانه از آن استفاده کنید: هر پیام فقط به یکی می‌رسد.
+side-drafts-unsaved = پیش‌نویس‌هایتان برای ذخیره بیش از حد بلندند و با خروج از دست می‌روند. چند تا را بفرستید یا کوتاه کنید.
+side-key-change = رمزگذاری گفتگوها با کلید تازه: { $percent } ٪

@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = الان اینجاست
-talk-away-friends = اینجا نیست · دوستان پیام‌هایتان را می‌برند
+talk-away-friends = اینجا نیست · پیام‌ها منتظر او یا یک مخاطب مشترک می‌مانند
 talk-away-relay = اینجا نیست · رله پیام‌هایتان را نگه می‌دارد
+talk-away-relay-untried = اینجا نیست · torTalk رله او را امتحان می‌کند
+talk-away-relay-failed = اینجا نیست · رله او قابل استفاده نیست
+talk-relay-plain = پیام‌های { $name } در این رایانه می‌مانند: رله او { $address } رمزگذاری نشده و به کار نمی‌رود.
+talk-relay-plain-ask = از { $name } بخواهید از رله https:// یا onion استفاده کند.
+talk-relay-plain-allow = از { $name } بخواهید از رله https:// یا onion استفاده کند، یا { $url } را در بخش رله‌های تنظیمات بیفزایید و اتصال بدون رمزگذاری را مجاز کنید.
+talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند؛ اگر در یک شبکه باشید هم پیام‌ها می‌رسند.
 talk-not-accepted = هنوز نپذیرفته است
 talk-moved = کلید تازه‌ای دارد: عددها را مقایسه کنید
 talk-claimed = کس دیگری هم می‌گوید که اوست: تلفن بزنید و بپرسید
@@ -16,11 +22,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } آن‌قدر می‌نویسد که بقیه باید صبر کند، وگرنه این دیسک پر می‌شود. مسدود کردن به آن پایان می‌دهد.
 talk-given-up = { $name } کلید خود را کنار گذاشته است. هر که با آن بنویسد کس دیگری است.
 
-talk-safety-off = ایمنی خاموش است · رله‌ها می‌بینند کجایید
+talk-safety-off = ایمنی خاموش است · رله‌ها نشانی IP شما را می‌بینند
+talk-safety-idle = ایمنی خاموش است
 talk-safety-starting = ایمنی روشن است · تا Tor آماده نشود چیزی بیرون نمی‌رود
 talk-safety-on = ایمنی روشن است · رله‌ها نمی‌بینند کجایید
-talk-safety-local = ایمنی روشن است · فقط افراد نزدیک
-talk-safety-failed = ایمنی کار نمی‌کند · چیزی فرستاده نمی‌شود
+talk-safety-local = Tor متصل نیست · فقط شبکه محلی
+talk-safety-failed = Tor متصل نیست · چیزی ارسال نمی‌شود
 talk-away-no-tor = اینجا نیست · تا Tor کار نکند چیزی بیرون نمی‌رود
 talk-safety-turning-on = ایمنی هنوز روشن نیست
 talk-safety-turning-off = ایمنی دارد خاموش می‌شود
@@ -66,6 +73,19 @@ talk-up = { $count ->
 
 talk-write-to = پیام به { $name }
 talk-send = فرستادن
+talk-emoji = شکلک
+talk-emoji-search = جستجوی شکلک (به انگلیسی)
+talk-emoji-none = نتیجه‌ای نیست
+talk-emoji-tone = رنگ پوست
+talk-emoji-smileys = صورتک‌ها
+talk-emoji-people = آدم‌ها
+talk-emoji-nature = حیوانات و طبیعت
+talk-emoji-food = خوراکی و نوشیدنی
+talk-emoji-travel = سفر و مکان‌ها
+talk-emoji-activities = فعالیت‌ها
+talk-emoji-objects = اشیا
+talk-emoji-symbols = نمادها
+talk-emoji-flags = پرچم‌ها
 talk-too-long = { $count ->
     [one] { $count } حرف زیادی است
    *[other] { $count } حرف زیادی است
@@ -129,10 +149,14 @@ talk-link-copy = کپی نشانی
 
 talk-choose = یک گفتگو انتخاب کنید
 talk-choose-hint = یا به کسی در نزدیکی سلام کنید.
-talk-choose-alone = پیام‌هایتان اینجا می‌مانند تا بتوانند راه بیفتند.
+talk-choose-alone = گفتگویی را از فهرست انتخاب کنید.
 talk-empty = هنوز کسی اینجا نیست
 talk-empty-hint =
     کسانی که روی این Wi-Fi هستند و torTalk دارند خودشان پیدا می‌شوند.
     برای بقیه دعوت‌نامه هست.
 talk-add = افزودن یک نفر
 talk-why-nobody = چرا کسی را نمی‌بینم؟
+talk-empty-nearby = افرادی نزدیک شما هستند
+talk-empty-nearby-hint = کسی را از فهرست انتخاب کنید و سلام کنید.
+talk-empty-request = یک درخواست تماس دارید
+talk-empty-request-hint = آن را در بالای فهرست باز کنید.

@@ -2,28 +2,6 @@
 
 today = ဒီနေ့
 yesterday = မနေ့က
-monday = တနင်္လာ
-tuesday = အင်္ဂါ
-wednesday = ဗုဒ္ဓဟူး
-thursday = ကြာသပတေး
-friday = သောကြာ
-saturday = စနေ
-sunday = တနင်္ဂနွေ
-january = ဇန်
-february = ဖေ
-march = မတ်
-april = ဧပြီ
-may = မေ
-june = ဇွန်
-july = ဇူ
-august = ဩ
-september = စက်
-october = အောက်
-november = နို
-december = ဒီ
-date = { $day } { $month }
-date-with-year = { $day } { $month } { $year }
-weekday-and-date = { $weekday }၊ { $date }
 day-and-time = { $day } { $time }
 
 back = နောက်သို့
@@ -32,6 +10,11 @@ cancel = မလုပ်တော့ပါ
 more = နောက်ထပ်
 search = ရှာရန်
 settings = ဆက်တင်များ
+edit-cut = ဖြတ်ရန်
+edit-copy = ကူးရန်
+edit-paste = ကူးထည့်ရန်
+edit-select-all = အားလုံးရွေးရန်
+edit-too-long = ဘာမှ မထည့်ရသေးပါ။ ဤအကွက်တွင် စာ { $limit } KB အထိသာ ဆံ့သည်။ ပိုတိုသောအပိုင်းကို ကူးထည့်ပါ။
 
 title-unread = ({ $count }) torTalk
 notify-new = စာအသစ်
@@ -42,7 +25,12 @@ tray-pause = အသိပေးချက်များ ခဏရပ်ရန်
 tray-quit = torTalk မှ ထွက်ရန်
 
 machine-invite-file = torTalk ဖိတ်စာ
-machine-saved = { $file } တွင် သိမ်းထားသည်
+machine-saved = { $file } တွင် သိမ်းပြီးပါပြီ
+machine-sheet-file = torTalk ပြန်လည်ရယူရေးစာရွက်
+machine-sheet-saved = { $file } တွင် သိမ်းပြီးပါပြီ။ ဖိုင်ကို ဤကွန်ပျူတာပြင်ပသို့ ရွှေ့ပါ။
+machine-sheet-copied = ကူးပြီးပါပြီ။ အခြားအက်ပ်များက ကလစ်ဘုတ်ကို ဖတ်နိုင်သဖြင့် လုံခြုံသောနေရာတွင် ယခု ကူးထည့်ပါ။
+machine-no-printer = ပုံနှိပ်ရန်ဝင်းဒိုး သို့မဟုတ် PDF ကြည့်စက် မတွေ့ပါ။ စာရွက်ကို သိမ်းပါ သို့မဟုတ် ရေးမှတ်ပါ။
+machine-no-browser = ဘရောက်ဇာ ဖွင့်မရပါ။ မူလဘရောက်ဇာ သတ်မှတ်ပါ သို့မဟုတ် လင့်ခ်ကို ကူးပါ။
 machine-not-copied = ဒီမှာ ပုံကူးယူ၍ မရပါ။ သိမ်းဆည်းပါ
 machine-no-dialog = ဒီမှာ ဖိုင်ရွေးရန် ဝင်းဒိုး မရှိပါ။ ပုံကို ဒီဝင်းဒိုးထဲ ဆွဲထည့်ပါ
 machine-no-camera = ကင်မရာ မရှိပါ။ ပုံတစ်ပုံ ဖွင့်ပါ သို့မဟုတ် ဖိတ်စာကို ကူးထည့်ပါ

@@ -136,7 +136,7 @@ people-differ-block = ဒီအဆက်အသွယ်ကို ပိတ်ဆ
 people-rename-title = { $name } ကို သင် ဘယ်လို ခေါ်သလဲ။
 people-rename-text = ဒီအမည်ကို သင်တစ်ယောက်တည်း မြင်ရသည်။
 people-rename-field = အမည်
-people-rename-go = အမည် ပြောင်းရန်
+people-rename-go = အမည်ပြောင်းရန်
 people-rename-empty = အမည်တစ်ခု ရေးပါ။
 people-rename-twice = သင့်စာရင်းထဲတွင် ဒီအမည်နှင့် တခြားသူ ရှိနေသည်။
 
@@ -152,3 +152,19 @@ people-block-in = { $name } ရေးသမျှ သင့်ထံ မရေ�
 people-block-told = သူ့ကို အသိမပေးပါ။ ဒါပေမဲ့ ဘာမှ မရောက်တာကို သူ သတိထားမိနိုင်သည်။
 people-block-kept = သင့်စာများ ကျန်နေမည်။ { $name } ကို အချိန်မရွေး ပြန်ဖွင့်ပေးနိုင်သည်။ အဲဒီအချိန်အထိ သူ ရေးထားသည်များ ရောက်လာနိုင်သေးသည်။
 people-block-go = { $name } ကို ပိတ်ဆို့ရန်
+
+people-sheet-title = သင့်ပြန်လည်ရယူရေးစာရွက်
+people-sheet-text = ပုံနှိပ်ပါ၊ သိမ်းပါ သို့မဟုတ် ရေးမှတ်ပြီး ဤကွန်ပျူတာနှင့် ခွဲထားပါ။ ရသူတိုင်း သင့်နေရာကို ယူနိုင်သည်။ ထပ်မပြတော့ပါ။
+people-sheet-pending = အတည်မပြုမချင်း ဘာမှ မပြောင်းလဲပါ။
+people-sheet-confirm = လုံခြုံစွာ သိမ်းပြီးပြီ
+
+contact-title = အဆက်အသွယ်အသေးစိတ်
+contact-open-chat = စကားဝိုင်းဖွင့်ရန်
+contact-safety-number = လုံခြုံရေးနံပါတ်
+contact-verified = အတည်ပြုပြီး
+contact-unverified = အတည်မပြုရသေး
+contact-mute = အသိပေးချက်များ ပိတ်ရန်
+contact-no-relay = ရီလေးမရှိပါ
+contact-no-relay-means = စာများ တိုက်ရိုက် သို့မဟုတ် ဘုံအဆက်အသွယ်မှတစ်ဆင့် ရောက်သည်။
+contact-relay-untried = မစမ်းရသေးပါ
+contact-added = ထည့်သည့်ရက် - { $date }

@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = လူထည့်ရန်
+side-profile = သင့်ပရိုဖိုင်
 side-somebody = လူသစ်
 
 side-says-hello = နှုတ်ဆက်နေသည်
@@ -24,7 +25,7 @@ side-asks = အဆက်အသွယ် ဖြစ်ချင်သည်
 
 side-nearby = အနီးနား
 side-say-hello = နှုတ်ဆက်ရန်
-side-wants = စကားပြောချင်သည်
+side-add-back = ထည့်ရန်
 side-nobody-near = လောလောဆယ် တခြားသူ မရှိပါ
 side-looking = ဒီ Wi-Fi ပေါ်တွင် ရှာနေသည်။ torTalk ဖွင့်သူတိုင်း ဒီမှာ ပေါ်လာမည်။
 side-hidden = သင့်ကို ဘယ်သူမှ မမြင်ရအောင် ရွေးထားသည်။ ဒါကြောင့် ဒီမှာလည်း ဘယ်သူမှ မပေါ်ပါ။
@@ -43,25 +44,26 @@ side-you = သင်:
 
 side-menu = { $name } အတွက် လုပ်နိုင်သည်များ
 side-really = ဒါ တကယ် { $name } လား။
-side-rename = အမည် ပြောင်းရန်
+side-rename = အမည်ပြောင်းရန်
 side-mute = အသံပိတ်ရန်
 side-unmute = အသံပြန်ဖွင့်ရန်
 side-block = ပိတ်ဆို့ရန်…
 side-remove = အဆက်အသွယ်မှ ဖယ်ရှားရန်…
 
 side-safety = လုံခြုံရေး
-side-safety-off = ပိတ် · ရီလေးက တည်နေရာ မြင်ရ
+side-safety-off = ပိတ် · ရီလေးက IP မြင်ရ
+side-safety-idle = ပိတ် · Tor မသုံးပါ
 side-safety-starting = ဘာမှ မထွက်သေးပါ · { $percent } %
 side-safety-on = ဖွင့် · ရီလေးက တည်နေရာ မမြင်ရ
-side-safety-local = ဖွင့် · ဒီ Wi-Fi ပေါ်သာ
+side-safety-local = Tor မရ · ဒေသကွန်ရက်သာ
 side-safety-later = မရသေးပါ · torTalk ကို ပြန်ဖွင့်ပါ
-side-safety-failed = အလုပ်မလုပ်ပါ · ဘာမှ မပို့ပါ
+side-safety-failed = Tor မရ · ဘာမှမပို့ပါ
 
-side-safety-off-means = ရီလေးများက သင့်စာများကို လူများ ပြန်ရောက်လာသည်အထိ သိမ်းထားပေးသည်။ သင် ဘယ်နေရာက ချိတ်ဆက်သည်ကို ၎င်းတို့ မြင်ရသည်။
+side-safety-off-means = လုံခြုံရေးသည် ဒေသကွန်ရက်မှ ထွက်သမျှကို Tor မှတစ်ဆင့် ပို့ပြီး သင့် IP လိပ်စာကို ရီလေးများနှင့် အဆက်အသွယ်များထံမှ ဖုံးကွယ်သည်။ စာများ ပိုကြာမည်ဖြစ်ပြီး အနီးရှိသူများကို ယုံကြည်သောကွန်ရက်များတွင်သာ ရှာသည်။
 side-safety-on-means = ဒီ Wi-Fi ပြင်ပသို့ ထွက်သမျှသည် Tor ကို ဖြတ်သွားသည်။ Tor က ဘယ်နေရာက လာသည်ကို ဖုံးကွယ်ပေးသည်။
 side-safety-later-means = ဒီဝင်းဒိုးအတွက် torTalk ကို တခြားပရိုဂရမ်က ဖွင့်ထားသည်။ အဲဒီပရိုဂရမ်ကို ပြန်ဖွင့်သည်နှင့် လုံခြုံရေး အသက်ဝင်မည်။
 side-safety-starting-means = Tor အဆင်သင့် မဖြစ်မချင်း ဒီ Wi-Fi ပြင်ပသို့ ဘာမှ မထွက်ပါ။
-side-safety-failed-title = လုံခြုံရေး အလုပ်မလုပ်ပါ
+side-safety-no-tor = Tor ချိတ်ဆက်မထားပါ
 side-safety-turn-off = ပိတ်ရန်
 side-safety-turn-on = ဖွင့်ရန်
 side-safety-turning-on = မဖွင့်ရသေးပါ · ခဏစောင့်ပါ
@@ -95,3 +97,5 @@ side-keys-this = ဒီစာရင်း
 
 side-elsewhere = သင့် torTalk ကို အခြားကွန်ပျူတာတွင်လည်း ဖွင့်ထားသည်။ စာတစ်စောင်စီသည် တစ်လုံးသို့သာ ရောက်သည်။ တစ်လုံးတွင် torTalk မှ ထွက်ပါ။
 side-elsewhere-before = သင့် torTalk ကို အခြားကွန်ပျူတာတွင် သုံးခဲ့သည်၊ သို့မဟုတ် မိတ္တူအဟောင်းကို ပြန်ထားခဲ့သည်။ ကွန်ပျူတာတစ်လုံးတည်းတွင်သာ သုံးပါ။ စာတစ်စောင်စီသည် တစ်လုံးသို့သာ ရောက်သည်။
+side-drafts-unsaved = မူကြမ်းများ ရှည်လွန်း၍ မသိမ်းနိုင်ပါ၊ ထွက်လျှင် ပျောက်ပါမည်။ အချို့ကို ပို့ပါ သို့မဟုတ် တိုအောင်လုပ်ပါ။
+side-key-change = စကားဝိုင်းများကို သော့အသစ်ဖြင့် ကုဒ်ဝှက်နေသည် - { $percent } %

@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = အခု ဒီမှာ ရှိသည်
-talk-away-friends = မရှိပါ · မိတ်ဆွေများက သင့်စာများ သယ်ပေးသည်
+talk-away-friends = မရှိပါ · စာများက သူ သို့မဟုတ် ဘုံအဆက်အသွယ်ကို စောင့်သည်
 talk-away-relay = မရှိပါ · ရီလေးက သင့်စာများ သိမ်းထားသည်
+talk-away-relay-untried = မရှိပါ · torTalk က သူ့ရီလေးကို စမ်းကြည့်မည်
+talk-away-relay-failed = မရှိပါ · သူ့ရီလေးကို သုံးမရပါ
+talk-relay-plain = { $name } ထံ စာများ ဤကွန်ပျူတာတွင် စောင့်နေသည်။ သူ့ရီလေး { $address } ကို ကုဒ်ဝှက်မထားသဖြင့် မသုံးပါ။
+talk-relay-plain-ask = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ။
+talk-relay-plain-allow = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ၊ သို့မဟုတ် ဆက်တင်ရှိ ရီလေးများတွင် { $url } ကို ထည့်ပြီး ကုဒ်မဝှက်သောချိတ်ဆက်မှုကို ခွင့်ပြုပါ။
+talk-relay-failed = { $name } ၏ ရီလေး ({ $address }) ကို သုံးမရပါ။ { $why }။ torTalk က ဆက်ကြိုးစားနေသည်။ ကွန်ရက်တစ်ခုတည်းပေါ်ရောက်လျှင်လည်း စာများ ရောက်မည်။
 talk-not-accepted = လက်မခံရသေးပါ
 talk-moved = သော့အသစ် ရှိသည်။ ဂဏန်းများကို တိုက်ကြည့်ပါ
 talk-claimed = တခြားသူကလည်း သူဖြစ်သည်ဟု ပြောနေသည်။ ဖုန်းဆက်၍ မေးပါ
@@ -15,11 +21,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } က စာ အလွန်များစွာ ရေးနေ၍ ကျန်တာ စောင့်ရမည်၊ မဟုတ်လျှင် ဒီဒစ် ပြည့်သွားမည်။ ပိတ်ထားလျှင် ရပ်သွားမည်။
 talk-given-up = { $name } က သော့ကို စွန့်လွှတ်လိုက်ပြီ။ ထိုသော့ဖြင့် ရေးသူသည် တခြားသူ ဖြစ်သည်။
 
-talk-safety-off = လုံခြုံရေး ပိတ်ထားသည် · သင့်တည်နေရာကို ရီလေးများ မြင်ရသည်
+talk-safety-off = လုံခြုံရေး ပိတ်ထားသည် · ရီလေးက သင့် IP ကို မြင်ရသည်
+talk-safety-idle = လုံခြုံရေး ပိတ်ထားသည်
 talk-safety-starting = လုံခြုံရေး ဖွင့်ထားသည် · Tor အဆင်သင့် မဖြစ်မချင်း ဘာမှ မထွက်ပါ
 talk-safety-on = လုံခြုံရေး ဖွင့်ထားသည် · သင့်တည်နေရာကို ရီလေးများ မမြင်ရပါ
-talk-safety-local = လုံခြုံရေး ဖွင့်ထားသည် · အနီးနားက လူများသာ
-talk-safety-failed = လုံခြုံရေး အလုပ်မလုပ်ပါ · ဘာမှ မပို့ပါ
+talk-safety-local = Tor ချိတ်ဆက်မထားပါ · ဒေသကွန်ရက်သာ
+talk-safety-failed = Tor ချိတ်ဆက်မထားပါ · ဘာမှမပို့ပါ
 talk-away-no-tor = မရှိပါ · Tor အလုပ်မလုပ်မချင်း ဘာမှ မထွက်ပါ
 talk-safety-turning-on = လုံခြုံရေး မဖွင့်ရသေးပါ
 talk-safety-turning-off = လုံခြုံရေး ပိတ်နေသည်
@@ -32,7 +39,7 @@ talk-hits = { $count } ခုအနက် { $at }
 talk-no-hits = ဘာမှ မတွေ့ပါ
 
 talk-is-it = ဒါ တကယ် { $name } လား။
-talk-rename = အမည် ပြောင်းရန်
+talk-rename = အမည်ပြောင်းရန်
 talk-mute = အသံပိတ်ရန်
 talk-unmute = အသံပြန်ဖွင့်ရန်
 talk-block = ပိတ်ဆို့ရန်
@@ -62,6 +69,19 @@ talk-up = { $count ->
 
 talk-write-to = { $name } ထံ စာရေးရန်
 talk-send = ပို့ရန်
+talk-emoji = အီမိုဂျီ
+talk-emoji-search = အီမိုဂျီရှာရန် (အင်္ဂလိပ်လို)
+talk-emoji-none = ရလဒ်မရှိပါ
+talk-emoji-tone = အသားအရောင်
+talk-emoji-smileys = အပြုံးများ
+talk-emoji-people = လူများ
+talk-emoji-nature = တိရစ္ဆာန်နှင့် သဘာဝ
+talk-emoji-food = အစားအသောက်
+talk-emoji-travel = ခရီးနှင့် နေရာများ
+talk-emoji-activities = လှုပ်ရှားမှုများ
+talk-emoji-objects = ပစ္စည်းများ
+talk-emoji-symbols = သင်္ကေတများ
+talk-emoji-flags = အလံများ
 talk-too-long = { $count ->
    *[other] စာလုံး { $count } လုံး ပိုနေသည်
 }
@@ -122,10 +142,14 @@ talk-link-copy = လိပ်စာ ကူးယူရန်
 
 talk-choose = စကားဝိုင်းတစ်ခု ရွေးပါ
 talk-choose-hint = သို့မဟုတ် အနီးနားက တစ်ယောက်ယောက်ကို နှုတ်ဆက်ပါ။
-talk-choose-alone = သင့်စာများ ထွက်နိုင်သည်အထိ ဒီမှာ စောင့်နေသည်။
+talk-choose-alone = စာရင်းမှ စကားဝိုင်းတစ်ခုကို ရွေးပါ။
 talk-empty = ဒီမှာ ဘယ်သူမှ မရှိသေးပါ
 talk-empty-hint =
     ဒီ Wi-Fi ပေါ်ရှိ torTalk သုံးသူများ အလိုလို ပေါ်လာမည်။
     ကျန်သူများအတွက် ဖိတ်စာ ရှိသည်။
 talk-add = လူထည့်ရန်
 talk-why-nobody = ဘာကြောင့် ဘယ်သူ့ကိုမှ မမြင်ရသလဲ။
+talk-empty-nearby = အနီးတွင် လူများရှိသည်
+talk-empty-nearby-hint = စာရင်းမှ တစ်ဦးကို ရွေးပြီး နှုတ်ဆက်ပါ။
+talk-empty-request = အဆက်အသွယ်တောင်းဆိုချက် ရှိသည်
+talk-empty-request-hint = စာရင်းထိပ်တွင် ဖွင့်ပါ။

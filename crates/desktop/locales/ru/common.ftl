@@ -2,28 +2,6 @@
 
 today = Сегодня
 yesterday = Вчера
-monday = пн
-tuesday = вт
-wednesday = ср
-thursday = чт
-friday = пт
-saturday = сб
-sunday = вс
-january = янв.
-february = февр.
-march = мар.
-april = апр.
-may = мая
-june = июн.
-july = июл.
-august = авг.
-september = сент.
-october = окт.
-november = нояб.
-december = дек.
-date = { $day } { $month }
-date-with-year = { $day } { $month } { $year }
-weekday-and-date = { $weekday }, { $date }
 day-and-time = { $day } { $time }
 
 back = Назад
@@ -32,6 +10,11 @@ cancel = Отмена
 more = Ещё
 search = Поиск
 settings = Настройки
+edit-cut = Вырезать
+edit-copy = Копировать
+edit-paste = Вставить
+edit-select-all = Выделить всё
+edit-too-long = Ничего не вставлено: поле вмещает не более { $limit } КБ текста. Вставьте часть покороче.
 
 title-unread = ({ $count }) torTalk
 notify-new = Новое сообщение
@@ -42,7 +25,12 @@ tray-pause = Приостановить уведомления
 tray-quit = Выйти из torTalk
 
 machine-invite-file = Приглашение torTalk
-machine-saved = Сохранено: { $file }
+machine-saved = Сохранено в { $file }
+machine-sheet-file = Лист восстановления torTalk
+machine-sheet-saved = Сохранено в { $file }. Перенесите файл с этого компьютера.
+machine-sheet-copied = Скопировано. Другие приложения могут читать буфер обмена, поэтому сразу вставьте текст в надёжное место.
+machine-no-printer = Не найдены ни окно печати, ни программа просмотра PDF. Сохраните лист или перепишите его.
+machine-no-browser = Не удалось открыть браузер. Выберите браузер по умолчанию или скопируйте ссылку.
 machine-not-copied = Здесь нельзя скопировать картинку. Сохраните её
 machine-no-dialog = Здесь нет окна для выбора файлов. Перетащите картинку в это окно
 machine-no-camera = Камеры нет. Откройте картинку или вставьте приглашение

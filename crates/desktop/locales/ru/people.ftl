@@ -136,7 +136,7 @@ people-differ-block = Заблокировать этот контакт
 people-rename-title = Как вы называете { $name }?
 people-rename-text = Это имя видите только вы.
 people-rename-field = Имя
-people-rename-go = Изменить имя
+people-rename-go = Переименовать
 people-rename-empty = Напишите имя.
 people-rename-twice = В вашем списке так зовут ещё кого-то.
 
@@ -152,3 +152,19 @@ people-block-in = Сообщения от { $name } не будут до вас 
 people-block-told = Этому человеку не сообщат, но он может заметить, что ничего не доходит.
 people-block-kept = Ваши сообщения останутся. Разблокировать { $name } можно когда угодно. То, что будет написано до этого, ещё может прийти.
 people-block-go = Заблокировать { $name }
+
+people-sheet-title = Ваш лист восстановления
+people-sheet-text = Распечатайте, сохраните или перепишите его и храните отдельно от этого компьютера. Любой, у кого он есть, может выдать себя за вас. Больше он показан не будет.
+people-sheet-pending = Пока вы не подтвердите, ничего не изменится.
+people-sheet-confirm = Я сохранил(а) его
+
+contact-title = О контакте
+contact-open-chat = Открыть чат
+contact-safety-number = Код безопасности
+contact-verified = Проверен
+contact-unverified = Не проверен
+contact-mute = Отключить уведомления
+contact-no-relay = Нет релея
+contact-no-relay-means = Сообщения доходят напрямую или через общего знакомого.
+contact-relay-untried = Ещё не проверялся
+contact-added = Добавлен: { $date }

@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = Добавить человека
+side-profile = Ваш профиль
 side-somebody = Кто-то новый
 
 side-says-hello = Здоровается с вами
@@ -31,7 +32,7 @@ side-asks = хочет стать вашим контактом
 
 side-nearby = Рядом
 side-say-hello = Поздороваться
-side-wants = Хочет общаться
+side-add-back = Добавить
 side-nobody-near = Сейчас больше никого
 side-looking = Ищем людей в этой сети Wi-Fi. Кто откроет torTalk, появится здесь.
 side-hidden = Вы решили, что вас никто не видит, поэтому и здесь никто не появляется.
@@ -53,25 +54,26 @@ side-you = Вы:
 
 side-menu = Действия: { $name }
 side-really = Это точно { $name }?
-side-rename = Изменить имя
+side-rename = Переименовать
 side-mute = Без звука
 side-unmute = Включить звук
 side-block = Заблокировать…
 side-remove = Удалить из контактов…
 
 side-safety = Защита
-side-safety-off = Выкл. · релеи видят, где вы
+side-safety-off = Выкл. · релеи видят ваш IP
+side-safety-idle = Выкл. · Tor не используется
 side-safety-starting = Пока ничего не уходит · { $percent } %
 side-safety-on = Вкл. · релеи не видят, где вы
-side-safety-local = Вкл. · только эта сеть Wi-Fi
+side-safety-local = Нет Tor · только локальная сеть
 side-safety-later = После перезапуска torTalk
-side-safety-failed = Сбой · ничего не уходит
+side-safety-failed = Нет Tor · ничего не уходит
 
-side-safety-off-means = Релеи хранят ваши сообщения, пока люди не вернутся. Они видят, откуда вы к ним подключаетесь.
+side-safety-off-means = Защита направляет через Tor всё, что выходит за пределы локальной сети, и скрывает ваш IP-адрес от релеев и контактов. Сообщения идут дольше, а люди рядом видны только в доверенных сетях.
 side-safety-on-means = Всё, что выходит за пределы этой сети Wi-Fi, идёт через Tor, который скрывает, откуда оно пришло.
 side-safety-later-means = torTalk для этого окна запущен другой программой. Защита заработает, как только её перезапустят.
 side-safety-starting-means = Ничего не выйдет за пределы этой сети Wi-Fi, пока Tor не готов.
-side-safety-failed-title = Защита не работает
+side-safety-no-tor = Tor не подключён
 side-safety-turn-off = Выключить
 side-safety-turn-on = Включить
 side-safety-turning-on = Ещё не включена · минуту
@@ -105,3 +107,5 @@ side-keys-this = Этот список
 
 side-elsewhere = Ваш torTalk работает ещё и на другом компьютере. Каждое сообщение приходит только на один из них: закройте torTalk на одном.
 side-elsewhere-before = Ваш torTalk работал на другом компьютере, или была восстановлена его старая копия. Пользуйтесь им только на одном компьютере: каждое сообщение приходит лишь на один.
+side-drafts-unsaved = Черновики слишком длинные для сохранения и пропадут при выходе. Отправьте или сократите часть из них.
+side-key-change = Чаты шифруются новым ключом: { $percent } %

@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = Сейчас здесь
-talk-away-friends = Не здесь · друзья несут ваши сообщения
+talk-away-friends = Не здесь · сообщения ждут собеседника или общего знакомого
 talk-away-relay = Не здесь · релей хранит сообщения
+talk-away-relay-untried = Не здесь · torTalk попробует релей собеседника
+talk-away-relay-failed = Не здесь · релей собеседника недоступен
+talk-relay-plain = Сообщения для { $name } ждут на этом компьютере: релей { $address } не шифрует соединение и не используется.
+talk-relay-plain-ask = Попросите { $name } использовать релей https:// или onion.
+talk-relay-plain-allow = Попросите { $name } использовать релей https:// или onion либо добавьте { $url } в настройках в разделе «Релеи» и разрешите незашифрованное соединение.
+talk-relay-failed = Релей контакта { $name } ({ $address }) недоступен. { $why }. torTalk продолжает попытки; сообщения дойдут и тогда, когда вы окажетесь в одной сети.
 talk-not-accepted = Запрос ещё не принят
 talk-moved = Новый ключ: сравните числа
 talk-claimed = Кто-то ещё выдаёт себя за этого человека: позвоните и спросите
@@ -18,11 +24,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } пишет так много, что остальное подождёт, иначе на этом диске кончится место. Блокировка это прекратит.
 talk-given-up = { $name } больше не пользуется этим ключом. Кто пишет с ним, тот кто-то другой.
 
-talk-safety-off = Защита выключена · релеи видят, где вы
+talk-safety-off = Защита выключена · релеи видят ваш IP-адрес
+talk-safety-idle = Защита выключена
 talk-safety-starting = Защита включена · ничего не уходит, пока Tor не готов
 talk-safety-on = Защита включена · релеи не видят, где вы
-talk-safety-local = Защита включена · только люди рядом
-talk-safety-failed = Защита не работает · ничего не отправляется
+talk-safety-local = Tor не подключён · только локальная сеть
+talk-safety-failed = Tor не подключён · ничего не отправляется
 talk-away-no-tor = Не здесь · ничего не уходит, пока Tor не работает
 talk-safety-turning-on = Защита ещё не включена
 talk-safety-turning-off = Защита выключается
@@ -35,7 +42,7 @@ talk-hits = { $at } из { $count }
 talk-no-hits = Ничего не найдено
 
 talk-is-it = Это точно { $name }?
-talk-rename = Изменить имя
+talk-rename = Переименовать
 talk-mute = Без звука
 talk-unmute = Включить звук
 talk-block = Заблокировать
@@ -74,6 +81,19 @@ talk-up = { $count ->
 
 talk-write-to = Написать: { $name }
 talk-send = Отправить
+talk-emoji = Эмодзи
+talk-emoji-search = Поиск эмодзи (по-английски)
+talk-emoji-none = Ничего не найдено
+talk-emoji-tone = Цвет кожи
+talk-emoji-smileys = Смайлики
+talk-emoji-people = Люди
+talk-emoji-nature = Животные и природа
+talk-emoji-food = Еда и напитки
+talk-emoji-travel = Поездки и места
+talk-emoji-activities = Занятия
+talk-emoji-objects = Предметы
+talk-emoji-symbols = Символы
+talk-emoji-flags = Флаги
 talk-too-long = { $count ->
     [one] { $count } лишняя буква
     [few] { $count } лишние буквы
@@ -144,10 +164,14 @@ talk-link-copy = Скопировать адрес
 
 talk-choose = Выберите чат
 talk-choose-hint = Или поздоровайтесь с кем-нибудь рядом.
-talk-choose-alone = Ваши сообщения ждут здесь, пока не смогут уйти.
+talk-choose-alone = Выберите разговор в списке.
 talk-empty = Пока никого нет
 talk-empty-hint =
     Люди с torTalk в этой сети Wi-Fi появляются сами.
     Для всех остальных есть приглашение.
 talk-add = Добавить человека
 talk-why-nobody = Почему я никого не вижу?
+talk-empty-nearby = Рядом есть люди
+talk-empty-nearby-hint = Выберите кого-нибудь в списке и поздоровайтесь.
+talk-empty-request = У вас запрос на общение
+talk-empty-request-hint = Откройте его вверху списка.

@@ -2,28 +2,6 @@
 
 today = 今天
 yesterday = 昨天
-monday = 周一
-tuesday = 周二
-wednesday = 周三
-thursday = 周四
-friday = 周五
-saturday = 周六
-sunday = 周日
-january = 1月
-february = 2月
-march = 3月
-april = 4月
-may = 5月
-june = 6月
-july = 7月
-august = 8月
-september = 9月
-october = 10月
-november = 11月
-december = 12月
-date = { $month }{ $day }日
-date-with-year = { $year }年{ $month }{ $day }日
-weekday-and-date = { $date } { $weekday }
 day-and-time = { $day } { $time }
 
 back = 返回
@@ -32,6 +10,11 @@ cancel = 取消
 more = 更多
 search = 搜索
 settings = 设置
+edit-cut = 剪切
+edit-copy = 复制
+edit-paste = 粘贴
+edit-select-all = 全选
+edit-too-long = 未插入任何内容：此输入框最多容纳 { $limit } KB 文本。请粘贴较短的一部分。
 
 title-unread = ({ $count }) torTalk
 notify-new = 新消息
@@ -42,7 +25,12 @@ tray-pause = 暂停通知
 tray-quit = 退出 torTalk
 
 machine-invite-file = torTalk 邀请码
-machine-saved = 已存到 { $file }
+machine-saved = 已保存到 { $file }
+machine-sheet-file = torTalk 恢复单
+machine-sheet-saved = 已保存到 { $file }。请把文件移出这台电脑。
+machine-sheet-copied = 已复制。其他应用可以读取剪贴板，请立即粘贴到安全的地方。
+machine-no-printer = 找不到打印对话框或 PDF 阅读器。请保存或抄写恢复单。
+machine-no-browser = 无法打开浏览器。请设置默认浏览器，或复制链接。
 machine-not-copied = 这里不能复制图片，请改为保存
 machine-no-dialog = 这里没有选择文件的窗口，请把图片拖到这个窗口里
 machine-no-camera = 没有摄像头，请打开图片或粘贴邀请码

@@ -136,7 +136,7 @@ people-differ-block = 屏蔽这个联系人
 people-rename-title = 你怎么称呼 { $name }？
 people-rename-text = 这个名字只有你能看到。
 people-rename-field = 名字
-people-rename-go = 改名字
+people-rename-go = 重命名
 people-rename-empty = 写个名字。
 people-rename-twice = 你的列表里还有人也叫这个名字。
 
@@ -152,3 +152,19 @@ people-block-in = { $name } 写的不会传到你这里，你也不能给 { $nam
 people-block-told = 对方不会收到通知，但可能会发现消息送不到。
 people-block-kept = 你的消息会保留。你随时可以取消屏蔽 { $name }，在那之前对方写的消息，之后仍可能送到。
 people-block-go = 屏蔽 { $name }
+
+people-sheet-title = 你的恢复单
+people-sheet-text = 请打印、保存或抄写，并与这台电脑分开存放。任何拿到它的人都能冒充你。它不会再次显示。
+people-sheet-pending = 确认之前不会有任何更改。
+people-sheet-confirm = 我已妥善保存
+
+contact-title = 联系人详情
+contact-open-chat = 打开聊天
+contact-safety-number = 安全码
+contact-verified = 已验证
+contact-unverified = 未验证
+contact-mute = 通知静音
+contact-no-relay = 没有中继
+contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
+contact-relay-untried = 尚未尝试
+contact-added = 添加时间：{ $date }

@@ -1,6 +1,7 @@
 # model-translated
 
 side-add = 添加朋友
+side-profile = 你的个人资料
 side-somebody = 新朋友
 
 side-says-hello = 跟你打招呼
@@ -24,7 +25,7 @@ side-asks = 想加你为联系人
 
 side-nearby = 附近
 side-say-hello = 打招呼
-side-wants = 想和你聊聊
+side-add-back = 添加
 side-nobody-near = 暂时没有别人
 side-looking = 正在这个 Wi-Fi 上找人。谁打开 torTalk，就会出现在这里。
 side-hidden = 你选择了不让任何人看到你，所以这里也不会出现别人。
@@ -43,25 +44,26 @@ side-you = 你：
 
 side-menu = 对 { $name } 的操作
 side-really = 这真的是 { $name } 吗？
-side-rename = 改名字
+side-rename = 重命名
 side-mute = 静音
 side-unmute = 取消静音
 side-block = 屏蔽…
 side-remove = 从联系人中删除…
 
 side-safety = 防护
-side-safety-off = 已关闭 · 中继能看到你在哪里
+side-safety-off = 已关闭 · 中继能看到你的 IP 地址
+side-safety-idle = 已关闭 · 未使用 Tor
 side-safety-starting = 暂时什么都不会发出 · { $percent } %
 side-safety-on = 已开启 · 中继看不到你在哪里
-side-safety-local = 已开启 · 只联系这个 Wi-Fi 上的人
+side-safety-local = Tor 未连接 · 仅限本地网络
 side-safety-later = 还没生效 · 请重新打开 torTalk
-side-safety-failed = 出了问题 · 什么都不会发出
+side-safety-failed = Tor 未连接 · 不发送任何内容
 
-side-safety-off-means = 中继替你保管消息，等对方回来再取。它们能看到你从哪里连过去。
+side-safety-off-means = 防护会让所有离开本地网络的流量经过 Tor，从而对中继和联系人隐藏你的 IP 地址。消息会变慢，并且只在你信任的网络上查找附近的人。
 side-safety-on-means = 凡是离开这个 Wi-Fi 的内容，都会经过 Tor，它会隐藏这些内容来自哪里。
 side-safety-later-means = 这个窗口的 torTalk 由另一个程序运行。那个程序重新打开后，防护就会生效。
 side-safety-starting-means = Tor 准备好之前，什么都不会离开这个 Wi-Fi。
-side-safety-failed-title = 防护出了问题
+side-safety-no-tor = Tor 未连接
 side-safety-turn-off = 关闭
 side-safety-turn-on = 开启
 side-safety-turning-on = 还没开启 · 请稍等
@@ -95,3 +97,5 @@ side-keys-this = 这个列表
 
 side-elsewhere = 你的 torTalk 也在另一台电脑上开着。每条消息只会到其中一台：请在一台上退出 torTalk。
 side-elsewhere-before = 你的 torTalk 在另一台电脑上用过，或者恢复了较旧的副本。请只在一台电脑上使用：每条消息只会到一台。
+side-drafts-unsaved = 草稿太长，无法保存，退出后会丢失。请发送或缩短其中一些。
+side-key-change = 正在用新密钥加密你的聊天：{ $percent } %

@@ -1,8 +1,14 @@
 # model-translated
 
 talk-here = 现在就在这里
-talk-away-friends = 不在 · 朋友会帮你捎消息
+talk-away-friends = 不在 · 消息会等待对方或共同联系人出现
 talk-away-relay = 不在 · 中继替你保管消息
+talk-away-relay-untried = 不在 · torTalk 会尝试对方的中继
+talk-away-relay-failed = 不在 · 无法使用对方的中继
+talk-relay-plain = 发给 { $name } 的消息在这台电脑上等待：对方的中继 { $address } 未加密，因此不会使用。
+talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
+talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
+talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试；你们在同一网络时消息也能送达。
 talk-not-accepted = 还没有接受
 talk-moved = 换了新密钥：请核对数字
 talk-claimed = 还有别人自称是这个人：打电话问问
@@ -15,11 +21,12 @@ talk-asked-again = { $count ->
 talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满这块磁盘。屏蔽对方就不会再这样。
 talk-given-up = { $name } 已放弃这个密钥。再用它写信的是别人。
 
-talk-safety-off = 防护已关闭 · 中继能看到你在哪里
+talk-safety-off = 防护已关闭 · 中继能看到你的 IP 地址
+talk-safety-idle = 防护已关闭
 talk-safety-starting = 防护已开启 · Tor 准备好之前什么都不会发出
 talk-safety-on = 防护已开启 · 中继看不到你在哪里
-talk-safety-local = 防护已开启 · 只联系附近的人
-talk-safety-failed = 防护出了问题 · 什么都不会发出
+talk-safety-local = Tor 未连接 · 仅限本地网络
+talk-safety-failed = Tor 未连接 · 不发送任何内容
 talk-away-no-tor = 不在 · Tor 能用之前什么都不会发出
 talk-safety-turning-on = 防护还没开启
 talk-safety-turning-off = 防护正在关闭
@@ -32,7 +39,7 @@ talk-hits = 第 { $at } 个，共 { $count } 个
 talk-no-hits = 什么都没找到
 
 talk-is-it = 这真的是 { $name } 吗？
-talk-rename = 改名字
+talk-rename = 重命名
 talk-mute = 静音
 talk-unmute = 取消静音
 talk-block = 屏蔽
@@ -62,6 +69,19 @@ talk-up = { $count ->
 
 talk-write-to = 给 { $name } 发消息
 talk-send = 发送
+talk-emoji = 表情
+talk-emoji-search = 搜索表情（英文）
+talk-emoji-none = 没有结果
+talk-emoji-tone = 肤色
+talk-emoji-smileys = 笑脸
+talk-emoji-people = 人物
+talk-emoji-nature = 动物与自然
+talk-emoji-food = 食物与饮料
+talk-emoji-travel = 旅行与地点
+talk-emoji-activities = 活动
+talk-emoji-objects = 物品
+talk-emoji-symbols = 符号
+talk-emoji-flags = 旗帜
 talk-too-long = { $count ->
    *[other] 超出 { $count } 个字
 }
@@ -122,10 +142,14 @@ talk-link-copy = 复制网址
 
 talk-choose = 选一个聊天
 talk-choose-hint = 或者跟附近的人打个招呼。
-talk-choose-alone = 你的消息先在这里等着，能走的时候就出发。
+talk-choose-alone = 从列表中选择一个对话。
 talk-empty = 这里还没有人
 talk-empty-hint =
     同一个 Wi-Fi 上用 torTalk 的人会自动出现。
     其他人可以用邀请码添加。
 talk-add = 添加朋友
 talk-why-nobody = 为什么我看不到人？
+talk-empty-nearby = 附近有人
+talk-empty-nearby-hint = 从列表中选一个人打个招呼。
+talk-empty-request = 你有一个联系人请求
+talk-empty-request-hint = 请在列表顶部打开。

@@ -1,49 +1,91 @@
-//! The recovery code, on a profile that no node has open.
+//! Recovery operations in two steps: prepare a sheet, then commit once the user has confirmed it.
 
 use std::path::Path;
 
-use tortalk_client::profiles::{self, Passphrase};
+use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
+use tortalk_node::profile::{self, NextPerson};
 use tortalk_node::recovery::Code;
 
-use super::Tell;
-use crate::state::{News, Recover, Secret, Sheet};
+use crate::state::{Recover, Secret, Sheet};
 
-/// Does it, and shows the sheet where there is a new one.
-pub(super) fn carry_out(
-    dir: &Path,
-    passphrase: Option<Passphrase>,
-    what: &Recover,
-    tell: &Tell,
-) -> Result<(), String> {
-    let mut profile = profiles::open(dir, profiles::given(passphrase)).map_err(said)?;
-    let show = |code: &Code, address| {
-        let code = Secret::new(code.to_text().to_string());
-        tell.news(News::Sheet(Sheet { code, address }));
-    };
-    match what {
-        Recover::Make => {
-            let code = profile.make_recovery(&mut OsEntropy).map_err(said)?;
-            show(&code, profile.bare_address());
-        }
-        Recover::Stolen { code, greeting } => {
-            let code = Code::parse(code.as_str()).map_err(said)?;
-            let next = profile.next_person(&code, greeting, &mut OsEntropy).map_err(said)?;
-            show(next.code(), next.bare_address());
-            profile.go_on_as(next, &mut OsEntropy).map_err(said)?;
-        }
-        Recover::Lost { address, code } => {
-            let earlier = Invite::find(address).map_err(said)?.identity();
-            let code = Code::parse(code.as_str()).map_err(said)?;
-            if let Some(own) = profile.come_after(earlier, &code, &mut OsEntropy).map_err(said)? {
-                show(&own, profile.bare_address());
+/// A recovery operation that has not changed the profile yet.
+pub(super) enum Pending {
+    /// Store a new recovery code.
+    NewCode(Code),
+    /// Replace the stolen identity.
+    Stolen(Box<NextPerson>),
+    /// Succeed the identity of a lost device.
+    Lost {
+        earlier: Invite,
+        code: Code,
+        /// This profile's own new code, if it has none.
+        own: Option<Code>,
+    },
+}
+
+impl Pending {
+    /// Checks the request against the profile, which no node may have open.
+    pub(super) fn prepare(
+        dir: &Path,
+        passphrase: Option<Passphrase>,
+        what: &Recover,
+    ) -> Result<(Self, Option<Sheet>), String> {
+        let profile = profiles::open(dir, profiles::given(passphrase)).map_err(message)?;
+        Ok(match what {
+            Recover::Make => Self::new_code(profile.bare_address()),
+            Recover::Stolen { code, greeting } => {
+                let code = Code::parse(code.as_str()).map_err(message)?;
+                let next = profile.next_person(&code, greeting, &mut OsEntropy).map_err(message)?;
+                let sheet = sheet(next.code(), next.bare_address());
+                (Self::Stolen(Box::new(next)), Some(sheet))
+            }
+            Recover::Lost { address, code } => {
+                let earlier = Invite::find(address).map_err(message)?;
+                let code = Code::parse(code.as_str()).map_err(message)?;
+                let own = (!profile.has_recovery()).then(|| profile::generate_code(&mut OsEntropy));
+                let sheet = own.as_ref().map(|own| sheet(own, profile.bare_address()));
+                (Self::Lost { earlier, code, own }, sheet)
+            }
+        })
+    }
+
+    /// Prepares a new code for the identity at `address`. This needs no access to the profile.
+    pub(super) fn new_code(address: String) -> (Self, Option<Sheet>) {
+        let code = profile::generate_code(&mut OsEntropy);
+        let sheet = sheet(&code, address);
+        (Self::NewCode(code), Some(sheet))
+    }
+
+    /// Applies the operation to the profile, which no node may have open.
+    pub(super) fn commit(
+        self,
+        dir: &Path,
+        passphrase: Option<Passphrase>,
+        progress: impl FnMut(KeyChangeProgress),
+    ) -> Result<(), String> {
+        let mut profile = profiles::open(dir, profiles::given(passphrase)).map_err(message)?;
+        match self {
+            Self::NewCode(code) => profile.set_recovery(&code, &mut OsEntropy).map_err(message),
+            Self::Stolen(next) => {
+                profiles::rotate_identity(profile, *next, progress).map_err(message)
+            }
+            Self::Lost { earlier, code, own } => {
+                if let Some(own) = own {
+                    profile.set_recovery(&own, &mut OsEntropy).map_err(message)?;
+                }
+                let done = profile.come_after(earlier.identity(), &code, &mut OsEntropy);
+                done.map(drop).map_err(message)
             }
         }
     }
-    Ok(())
 }
 
-fn said(error: impl std::error::Error) -> String {
+fn sheet(code: &Code, address: String) -> Sheet {
+    Sheet { code: Secret::new(code.to_text().to_string()), address }
+}
+
+fn message(error: impl std::error::Error) -> String {
     error.to_string()
 }

@@ -9,10 +9,10 @@ mod surface;
 mod words;
 
 pub use button::{Kind, button, icon_button, switch};
-pub use field::{Field, entered};
+pub use field::{Field, entered, select_all};
 pub use person::{Face, avatar, here_dot};
 pub use rows::{Lead, badge, choice, group, list_row, menu_row, on_off, progress, row, row_button};
-pub use surface::{card, dialog, menu, popup};
+pub use surface::{card, close_button, dialog, menu, popup};
 pub use words::{Anchor, galley, label, line, paint, tip, words};
 
 use eframe::egui::{

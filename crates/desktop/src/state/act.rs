@@ -8,7 +8,7 @@ use tortalk_node::control::protocol::{Request, Safety, Visible};
 use super::thread::Toward;
 use super::{
     About, Dialog, End, Findings, Machine, Notice, Order, Page, PersonId, Recover, Search, Secret,
-    Stage, State, Unsent, Why,
+    Stage, State, Tone, Unsent, Why,
 };
 
 /// Hits of a search.
@@ -126,8 +126,14 @@ pub enum Action {
     },
     /// Do something with the recovery code.
     Recover(Recover),
-    /// The new sheet is on paper.
-    WrittenDown,
+    /// Confirm that the new recovery sheet is stored safely.
+    ConfirmSheet,
+    /// Close the profile until the passphrase is entered again.
+    Lock,
+    /// An emoji was picked.
+    UseEmoji(&'static str),
+    /// Choose the skin tone for emoji.
+    SetSkinTone(usize),
     /// Let `doctor` look.
     Examine,
     /// Somebody looks at the window, or does not any more.
@@ -167,6 +173,7 @@ impl State {
                 orders
             }
             Action::Ask(dialog) => self.open_dialog(dialog),
+            Action::Close if self.dialog == Some(Dialog::Sheet) => self.settle_sheet(false),
             Action::Close => {
                 self.dialog = None;
                 self.number = None;
@@ -193,25 +200,24 @@ impl State {
                 self.findings.busy = true;
                 vec![Order::Examine]
             }
-            Action::Restart => vec![Order::Restart],
+            Action::Restart => self.after_saving_notes(Order::Restart),
+            Action::Lock => self.lock(),
             Action::Machine(machine) => self.let_machine(machine),
             Action::ChangePassphrase { old, new } => {
                 self.drop_notice(&About::Page);
-                self.passphrase.will_be = Some(new.is_some());
-                vec![Order::ChangePassphrase { old, new }]
+                self.passphrase.is_changing = true;
+                self.after_saving_notes(Order::ChangePassphrase { old, new })
             }
             Action::Recover(what) => self.recover(what),
-            Action::WrittenDown => {
-                self.recovery.sheet = None;
-                Vec::new()
-            }
+            Action::ConfirmSheet => self.settle_sheet(true),
             other => self.act_with_people(other),
         }
     }
 
     fn act_with_people(&mut self, action: Action) -> Vec<Order> {
         match action {
-            Action::Send(to, text) | Action::Resend(to, text) => {
+            Action::Resend(to, text) => vec![send(to, text)],
+            Action::Send(to, text) => {
                 self.notes.drafts.remove(to.as_str());
                 self.notes.changed = true;
                 vec![send(to, text)]
@@ -272,6 +278,14 @@ impl State {
             }
             Action::Used(key) => {
                 self.notes.count_use(key);
+                Vec::new()
+            }
+            Action::UseEmoji(emoji) => {
+                self.notes.use_emoji(emoji);
+                Vec::new()
+            }
+            Action::SetSkinTone(tone) => {
+                (self.notes.skin_tone, self.notes.changed) = (tone, true);
                 Vec::new()
             }
             Action::Rename(..)
@@ -358,12 +372,47 @@ impl State {
             _ => {}
         }
         self.page = page;
+        orders.extend(self.ask_contact_relays());
         orders
+    }
+
+    /// Asks for the relays of the contact in view.
+    pub(super) fn ask_contact_relays(&self) -> Option<Order> {
+        let (Page::Chat(who) | Page::Contact(who)) = &self.page else { return None };
+        let request = Request::ContactRelays { who: who.as_str().to_owned() };
+        let has_relays = self.people.get(who).is_some_and(|person| person.relays > 0);
+        has_relays.then(|| Order::Ask(request, Why::ContactRelays(who.clone())))
+    }
+
+    /// Forgets everything that came from the profile, and withdraws its notifications.
+    fn lock(&mut self) -> Vec<Order> {
+        let mut orders = self.scan_done();
+        let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
+        let senders = self.people.values().filter(|person| person.unread > 0);
+        orders
+            .extend(senders.map(|person| person.id.clone()).chain(requesters).map(Order::Withdraw));
+        orders.extend(self.after_saving_notes(Order::Lock));
+        *self = Self {
+            stage: Stage::Locked { busy: false, wrong: false },
+            folder: self.folder.take(),
+            passphrase: self.passphrase,
+            prefs: std::mem::take(&mut self.prefs),
+            autostart: self.autostart,
+            looking: self.looking,
+            ..Self::default()
+        };
+        orders
+    }
+
+    /// Precedes an order that closes the profile with a write of the notes, which are read back
+    /// when the profile reopens.
+    pub(super) fn after_saving_notes(&mut self, order: Order) -> Vec<Order> {
+        self.write_notes().into_iter().chain([order]).collect()
     }
 
     /// Notes how one gets back from a page that is no conversation.
     fn note_way(&mut self, to: &Page) {
-        if !matches!(to, Page::Settings | Page::Network | Page::Safety | Page::Credits) {
+        if !to.has_way_back() {
             self.trail.clear();
         } else if let Some(at) = self.trail.iter().position(|page| page == to) {
             self.trail.truncate(at);
@@ -373,6 +422,9 @@ impl State {
     }
 
     fn open_dialog(&mut self, dialog: Dialog) -> Vec<Order> {
+        if self.dialog == Some(Dialog::Sheet) {
+            return Vec::new();
+        }
         self.drop_notice(&About::Dialog);
         let mut orders = Vec::new();
         match &dialog {
@@ -428,7 +480,7 @@ impl State {
     }
 
     pub(super) fn tell(&mut self, about: About, line: String) {
-        self.notice = Some(Notice { about, line });
+        self.notice = Some(Notice { about, line, tone: Tone::Problem });
     }
 
     /// A profile is open: everything that the window shows is asked for.

@@ -7,136 +7,34 @@ use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, MessageLine, Request, Response, Safety, SettingsLine,
 };
 
-use crate::system::tray;
-
 use super::act::set;
-use super::thread::Toward;
 use super::{
-    About, Action, Camera, Dialog, Finding, Findings, Machine, Near, Notes, Order, Page, Person,
-    PersonId, Picture, Remark, Sheet, Stage, State, Unsent,
+    About, Action, Camera, Dialog, Findings, Machine, Near, News, Notes, Notice, Order, Page,
+    Person, PersonId, Refusal, Remark, Stage, State, Tone, Unsent, Why,
 };
-
-/// Something that came from outside the window.
-#[derive(Debug)]
-pub enum News {
-    /// How far it is with a profile.
-    Stage(Stage),
-    /// The profile in this folder is being opened.
-    Opens(std::path::PathBuf),
-    /// A profile is open.
-    Opened {
-        /// The node is another program's.
-        shared: bool,
-    },
-    /// Something happened at the node.
-    Event(EventLine),
-    /// The answer to an [`Order::Ask`].
-    Answer(Why, Result<Response, Refusal>),
-    /// What `doctor` found.
-    Examined(Vec<Finding>),
-    /// A line for the person, mostly about something that did not work.
-    Told(About, String),
-    /// A recovery code is to be written down.
-    Sheet(Sheet),
-    /// Something outside of the node is done.
-    Done(About),
-    /// What was read from a picture or a camera; nothing, where no code is in it.
-    Scanned(Vec<String>),
-    /// One of several pictures was read: its file's name, and the texts of its codes or why
-    /// it was not looked at.
-    Dropped(String, Result<Vec<String>, String>),
-    /// Nothing is read any more.
-    ScanOver,
-    /// There is no camera any more.
-    CameraOff,
-    /// Whether there is a camera.
-    HasCamera(bool),
-    /// Whether the system asks for less motion.
-    LessMotion(bool),
-    /// Something happened at the tray.
-    Tray(tray::Event),
-    /// What the camera sees.
-    Seen(Picture),
-    /// Somebody wants to see the window; with an activation token if the desktop gave one.
-    Raise(Option<String>),
-    /// Somebody wants to see a conversation, from a notification.
-    Show(PersonId),
-    /// torTalk is to end, also in the background.
-    Quit,
-    /// A `mesh:` address was opened from outside.
-    Invite(String),
-    /// Whether torTalk starts with the computer.
-    Autostart(Option<bool>),
-}
-
-/// Why a question was asked: what its answer is for.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Why {
-    /// How the node is.
-    Status,
-    /// All contacts.
-    Contacts,
-    /// One contact.
-    Person(PersonId),
-    /// The newest message with each.
-    Chats,
-    /// Who asks.
-    Requests,
-    /// Who is linked.
-    Nearby,
-    /// The own invite.
-    Address,
-    /// Settings were read or changed.
-    Settings,
-    /// How it stands with Safety.
-    Safety,
-    /// Safety was turned on or off.
-    Turned(bool),
-    /// What it lets connections do was changed.
-    Ways,
-    /// The window's own notes.
-    Notes,
-    /// They are written.
-    Noted,
-    /// A page of a conversation, how many messages were asked for, and to which part of it
-    /// they belong.
-    Page(PersonId, Toward, usize, u32),
-    /// A text was sent.
-    Sent(PersonId, String),
-    /// Where a message is.
-    Evidence(String),
-    /// Who has a message with them.
-    Carriers,
-    /// The number to compare.
-    Number(PersonId),
-    /// A search.
-    Found(String),
-    /// Somebody was added or accepted.
-    Added,
-    /// Somebody's request was forgotten.
-    Ignored(PersonId),
-    /// A contact was changed.
-    Changed(PersonId),
-    /// A message was marked as read.
-    Read(PersonId),
-}
-
-/// Why the node did not do something.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Refusal {
-    /// What a program can decide by.
-    pub kind: ErrorKind,
-    /// What is wrong and what to do.
-    pub line: String,
-}
 
 impl State {
     /// Takes in what came from outside.
     pub fn hear(&mut self, news: News) -> Vec<Order> {
         match news {
             News::Stage(stage) => {
-                self.passphrase.is_set = matches!(stage, Stage::Locked { .. });
                 self.stage = stage;
+                Vec::new()
+            }
+            News::KeyChange(percent) => {
+                self.key_change = Some(percent);
+                Vec::new()
+            }
+            News::HasPassphrase(is_set) => {
+                self.passphrase.is_set = is_set;
+                Vec::new()
+            }
+            // These were under way when the profile was locked.
+            News::Event(_) | News::Answer(..) if matches!(self.stage, Stage::Locked { .. }) => {
+                Vec::new()
+            }
+            News::Succeeded(about, line) => {
+                self.notice = Some(Notice { about, line, tone: Tone::Success });
                 Vec::new()
             }
             News::Opens(folder) => {
@@ -163,8 +61,7 @@ impl State {
             News::Told(about, line) => {
                 self.findings.busy = false;
                 if about == About::Page {
-                    self.passphrase.will_be = None;
-                    self.recovery.busy = false;
+                    self.end_profile_change();
                 }
                 self.tell(about, line);
                 Vec::new()
@@ -205,16 +102,13 @@ impl State {
                 Vec::new()
             }
             News::Sheet(sheet) => {
-                self.recovery.sheet = Some(sheet);
+                self.show_sheet(sheet);
                 Vec::new()
             }
             News::Done(about) => {
                 self.drop_notice(&about);
-                self.recovery.busy &= about != About::Page;
-                if about == About::Page
-                    && let Some(is_set) = self.passphrase.will_be.take()
-                {
-                    self.passphrase.is_set = is_set;
+                if about == About::Page {
+                    self.end_profile_change();
                 }
                 if about == About::Dialog {
                     self.dialog = None;
@@ -222,6 +116,13 @@ impl State {
                 Vec::new()
             }
         }
+    }
+
+    /// A change of the passphrase, or a recovery operation, has ended.
+    const fn end_profile_change(&mut self) {
+        self.passphrase.is_changing = false;
+        self.recovery.busy = false;
+        self.key_change = None;
     }
 
     fn happened(&mut self, line: EventLine) -> Vec<Order> {
@@ -258,8 +159,9 @@ impl State {
             }
             NodeEvent::Contact { contact } => {
                 self.put(&contact);
-                Vec::new()
+                self.ask_contact_relays().into_iter().collect()
             }
+            NodeEvent::ContactRelay {} => self.ask_contact_relays().into_iter().collect(),
             NodeEvent::SentAgain { identity, count, .. } => {
                 self.remark(&identity, Remark::AskedAgain(count))
             }
@@ -294,6 +196,7 @@ impl State {
             | NodeEvent::ClockDiffers { .. } => {
                 let mut orders = vec![Order::Ask(Request::Status, Why::Status)];
                 orders.extend(self.ask_ways());
+                orders.extend(self.ask_contact_relays());
                 orders
             }
             NodeEvent::StoreFailed { message } => {
@@ -424,7 +327,10 @@ impl State {
         self.notes.muted.remove(who.as_str());
         self.notes.used.remove(who.as_str());
         self.notes.changed = true;
-        if self.open_chat() == Some(who) {
+        let is_theirs =
+            |page: &Page| matches!(page, Page::Chat(of) | Page::Contact(of) if of == who);
+        self.trail.retain(|page| !is_theirs(page));
+        if is_theirs(&self.page) {
             self.page = Page::Nobody;
         }
     }
@@ -443,6 +349,10 @@ impl State {
             (Why::Contacts, Response::Contacts { contacts }) => {
                 let here: Vec<PersonId> = contacts.iter().map(|line| self.put(line)).collect();
                 self.people.retain(|who, _| here.contains(who));
+                return self.ask_contact_relays().into_iter().collect();
+            }
+            (Why::ContactRelays(who), Response::ContactRelays { relays }) => {
+                self.contact_relays = Some((who, relays));
             }
             (Why::Chats, Response::Chats { chats }) => {
                 for chat in chats {
@@ -462,6 +372,7 @@ impl State {
                 self.me.invite_is_near = address.relays.is_empty();
                 self.me.invite = address.address;
             }
+            (Why::Noted, _) => self.drafts_unsaved = false,
             (Why::Notes, Response::Kept { text }) => {
                 self.notes = text.as_deref().map(Notes::parse).unwrap_or_default();
             }
@@ -598,6 +509,8 @@ impl State {
             Why::Changed(who) if self.dialog.is_none() => {
                 self.tell(About::Chat(who), refusal.line);
             }
+            // Trying again cannot help until a draft is shortened or sent.
+            Why::Noted if refusal.kind == ErrorKind::TextTooLong => self.drafts_unsaved = true,
             Why::Noted => self.notes.changed = true,
             Why::Safety if refusal.kind == ErrorKind::BadRequest => {
                 self.node_is_older = true;
@@ -613,7 +526,13 @@ impl State {
                 return orders;
             }
             // A node of an earlier version knows less; what it does not know is left out.
-            Why::Chats | Why::Notes | Why::Carriers | Why::Read(_) | Why::Status | Why::Safety => {}
+            Why::Chats
+            | Why::Notes
+            | Why::Carriers
+            | Why::ContactRelays(_)
+            | Why::Read(_)
+            | Why::Status
+            | Why::Safety => {}
             Why::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
                 self.tell(About::Page, refusal.line);
             }

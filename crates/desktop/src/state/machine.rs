@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tortalk_node::invite::Invite;
 
-use super::{About, Order, PersonId, State};
+use super::{About, Order, PersonId, Sheet, State};
 use crate::prefs::Prefs;
 
 /// Something that the machine around the window is to do.
@@ -19,6 +19,10 @@ pub enum Machine {
     SaveCode(String),
     /// Print the invite.
     PrintCode(String),
+    /// Print, save or copy the recovery sheet.
+    ExportSheet(Export, Sheet),
+    /// Delete the temporary files of the recovery sheet.
+    DiscardSheet,
     /// Read an invite from a picture; the person is asked which.
     OpenPicture,
     /// Read one from these files.
@@ -37,6 +41,17 @@ pub enum Machine {
     Show(PathBuf),
     /// End torTalk, also in the background.
     Quit,
+}
+
+/// A way to get the recovery sheet out of the app.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Export {
+    /// To a printer.
+    Print,
+    /// To a text file.
+    Save,
+    /// To the clipboard.
+    Copy,
 }
 
 /// An invite that is read from a picture or a camera.

@@ -22,6 +22,10 @@ pub struct Notes {
     pub unsent: Vec<Unsent>,
     /// How often people and actions were chosen by typing.
     pub used: BTreeMap<String, u32>,
+    /// Recently picked emoji, newest first.
+    pub recent_emoji: Vec<String>,
+    /// The skin tone for emoji: 0 for none, then 1 (light) to 5 (dark).
+    pub skin_tone: usize,
     /// Not written yet.
     #[serde(skip)]
     pub changed: bool,
@@ -29,6 +33,9 @@ pub struct Notes {
 
 /// From so many uses on all counts are halved: what was used long ago fades.
 const USES_MAX: u32 = 64;
+
+/// One row of the emoji picker.
+const RECENT_EMOJI_MAX: usize = 9;
 
 /// A text that the node did not take.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,6 +69,14 @@ impl Notes {
             self.used.values_mut().for_each(|uses| *uses /= 2);
             self.used.retain(|_, uses| *uses > 0);
         }
+        self.changed = true;
+    }
+
+    /// Moves an emoji to the front of the recent ones.
+    pub(super) fn use_emoji(&mut self, emoji: &str) {
+        self.recent_emoji.retain(|other| other != emoji);
+        self.recent_emoji.insert(0, emoji.to_owned());
+        self.recent_emoji.truncate(RECENT_EMOJI_MAX);
         self.changed = true;
     }
 

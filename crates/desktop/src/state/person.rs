@@ -80,6 +80,11 @@ impl Person {
         self.blocked
     }
 
+    /// Whether they are linked and have accepted us, so that a message reaches them at once.
+    pub const fn is_online(&self) -> bool {
+        self.here && self.has_card
+    }
+
     /// What their place in the list goes by.
     pub(super) fn order(&self) -> u64 {
         self.last.as_ref().map_or(self.added_at, |last| last.stored_at)

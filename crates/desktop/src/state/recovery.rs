@@ -1,13 +1,13 @@
 //! What somebody has on paper for the day on which their device is lost or stolen.
 
-use super::{About, Order, Secret, State};
+use super::{About, Dialog, Machine, Order, Secret, State};
 
 /// What is known of it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Recovery {
     /// Something is being done with it.
     pub busy: bool,
-    /// What is to be written down; until somebody says that it is.
+    /// The new sheet, until the user confirms or cancels it.
     pub sheet: Option<Sheet>,
 }
 
@@ -45,6 +45,21 @@ impl State {
     pub(super) fn recover(&mut self, what: Recover) -> Vec<Order> {
         self.drop_notice(&About::Page);
         self.recovery.busy = true;
-        vec![Order::Recover(what)]
+        self.after_saving_notes(Order::Recover(what))
+    }
+
+    pub(super) fn show_sheet(&mut self, sheet: Sheet) {
+        self.drop_notice(&About::Dialog);
+        self.recovery.sheet = Some(sheet);
+        self.dialog = Some(Dialog::Sheet);
+    }
+
+    /// Closes the sheet and commits or discards its operation.
+    pub(super) fn settle_sheet(&mut self, confirmed: bool) -> Vec<Order> {
+        self.drop_notice(&About::Dialog);
+        (self.recovery.sheet, self.dialog) = (None, None);
+        let mut orders = self.after_saving_notes(Order::SettleSheet { confirmed });
+        orders.push(Order::Machine(Machine::DiscardSheet));
+        orders
     }
 }

@@ -410,13 +410,34 @@ fn a_passphrase_is_set_when_the_backend_says_so() {
         new: new.map(|new| Secret::new(new.to_owned())),
     };
     state.act(change(Some("one")));
-    assert!(state.passphrase.is_changing() && !state.passphrase.is_set);
+    assert!(state.passphrase.is_changing && !state.passphrase.is_set);
     state.hear(News::Told(About::Page, "no room".into()));
-    assert!(!state.passphrase.is_changing() && !state.passphrase.is_set);
+    assert!(!state.passphrase.is_changing && !state.passphrase.is_set);
     state.act(change(Some("one")));
+    state.hear(News::HasPassphrase(true));
     state.hear(News::Done(About::Page));
-    assert!(!state.passphrase.is_changing() && state.passphrase.is_set);
+    assert!(!state.passphrase.is_changing && state.passphrase.is_set);
     assert_eq!(state.notice, None);
+}
+
+#[test]
+fn sending_an_old_message_again_keeps_the_draft() {
+    let mut state = open();
+    state.act(Action::Draft(bob(), "half a thought".into()));
+    state.act(Action::Resend(bob(), "old".into()));
+    assert_eq!(state.notes.draft(&bob()), "half a thought");
+}
+
+#[test]
+fn drafts_are_saved_before_the_profile_is_closed() {
+    let change = Action::ChangePassphrase { old: None, new: None };
+    for action in [Action::Restart, Action::Lock, Action::ConfirmSheet, change] {
+        let mut state = open();
+        state.act(Action::Draft(bob(), "half a thought".into()));
+        let orders = state.act(action.clone());
+        let saves = |order: &Order| matches!(order, Order::Ask(Request::Keep { .. }, _));
+        assert!(orders.iter().any(saves), "{action:?}");
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The desktop's own dialogs for files.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
@@ -30,11 +31,11 @@ pub fn save(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
     pick(move || dialog.save_file(), then);
 }
 
-/// Shows a folder or a file in the program that people chose for its kind. `then` is
+/// Opens a folder, a file or a URL in the default program for it. `then` is
 /// called on another thread with whether there is one.
-pub fn show(path: PathBuf, then: impl FnOnce(bool) + Send + 'static) {
+pub fn show(target: OsString, then: impl FnOnce(bool) + Send + 'static) {
     aside("show", move || {
-        then(matches!(print::open(&path, print::OPENER), print::Printed::Opened(_)));
+        then(matches!(print::open(target.as_ref(), print::OPENER), print::Printed::Opened(_)));
     });
 }
 

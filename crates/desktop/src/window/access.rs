@@ -15,7 +15,8 @@ use tortalk_node::profile::Salvaged;
 use super::Memory;
 use crate::look::{Side, theme};
 use crate::state::{
-    Action, Camera, Dialog, Known, News, Order, Page, PersonId, Picture, Stage, State, Why,
+    Action, Camera, Dialog, Known, News, Order, Page, PersonId, Picture, Secret, Sheet, Stage,
+    State, Why,
 };
 use crate::words::Words;
 
@@ -228,6 +229,14 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("chat", talk),
         ("request", page(Page::Request(PersonId::new(STRANGER)))),
         ("hello", page(Page::Hello(dana))),
+        ("contact", page(Page::Contact(bob.clone()))),
+        (
+            "recovery sheet",
+            at(&|state| {
+                let code = Secret::new("AAAA-AAAA".into());
+                state.hear(News::Sheet(Sheet { code, address: INVITE_NEAR.into() }));
+            }),
+        ),
         ("settings", page(Page::Settings)),
         ("network", page(Page::Network)),
         ("safety", {

@@ -18,10 +18,13 @@ mod contact;
 mod dropped;
 mod parts;
 mod paste;
+mod recovery_sheet;
 mod stranger;
 
 #[cfg(test)]
 mod tests;
+
+pub(super) use parts::digits;
 
 /// What these views remember between frames.
 #[derive(Default)]
@@ -38,6 +41,17 @@ impl Memory {
     /// Nobody is said hello to at the moment.
     pub const fn leave(&mut self) {
         self.hello.leave();
+    }
+
+    /// Keeps only what the start and lock screens need.
+    #[must_use]
+    pub fn locked(self) -> Self {
+        Self { before: self.before, ..Self::default() }
+    }
+
+    /// Wipes what was typed on the start and lock screens.
+    pub fn opened(&mut self) {
+        self.before = before::Memory::default();
     }
 
     /// No dialog is open: what was typed into the last one is over.
@@ -101,8 +115,13 @@ pub fn dialog(
         Dialog::Rename(who) => contact::rename(ui, who, scene, &mut memory.contact, out),
         Dialog::Remove(who) => contact::remove(ui, who, scene, out),
         Dialog::Block(who) => contact::block(ui, who, scene, out),
-        Dialog::Palette | Dialog::Keys | Dialog::Link(_) => {}
+        Dialog::Palette | Dialog::Keys | Dialog::Link(_) | Dialog::Sheet => {}
     }
+}
+
+/// Paints the dialog with a recovery sheet that is not confirmed yet.
+pub fn recovery_sheet(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
+    recovery_sheet::show(ui, scene, out);
 }
 
 /// Takes pictures that are dropped anywhere onto the window: an invite is looked for in them.

@@ -22,7 +22,8 @@ impl Shown {
         let (id, glyph, ink) = match scene.state.stand() {
             // Another program has to be started anew before it holds.
             Stand::TurningOn if scene.state.node_is_older => ("later", Icon::ShieldAlert, t.warn),
-            Stand::Off => ("off", Icon::Shield, t.soft),
+            Stand::Off if scene.state.uses_relays() => ("off", Icon::Shield, t.soft),
+            Stand::Off => ("idle", Icon::Shield, t.soft),
             Stand::TurningOn => ("turning-on", Icon::Shield, t.accent),
             Stand::TurningOff => ("turning-off", Icon::Shield, t.accent),
             // req: TOR-53
@@ -61,6 +62,7 @@ impl Shown {
                 None => scene.words.say("side-safety-failed-means").into_owned(),
             };
         }
-        scene.words.say(&format!("side-safety-{}-means", self.id)).into_owned()
+        let id = if self.id == "idle" { "off" } else { self.id };
+        scene.words.say(&format!("side-safety-{id}-means")).into_owned()
     }
 }

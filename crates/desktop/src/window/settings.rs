@@ -4,9 +4,10 @@ use eframe::egui::{Align, Context, Event, Id, InputState, Rect, Stroke, StrokeKi
 
 use super::Scene;
 use crate::look::theme;
-use crate::state::{About, Action};
+use crate::state::{About, Action, PersonId};
 
 mod computer;
+mod contact;
 mod controls;
 mod credits;
 mod finding;
@@ -178,6 +179,15 @@ pub fn safety(
     let title = scene.words.say("side-safety");
     let rect = page::restart(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, safety::show);
+}
+
+/// Paints the page of one contact.
+pub fn contact(ui: &mut Ui, rect: Rect, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
+    let Some(person) = scene.state.people.get(who) else { return };
+    let mut memory = Memory::default();
+    let mut desk = Desk { scene, memory: &mut memory, out };
+    let title = scene.words.say("contact-title");
+    page::show(ui, rect, &title, &mut desk, |ui, desk| contact::show(ui, desk, person));
 }
 
 /// Paints what others made, and under which licence.

@@ -21,7 +21,7 @@ mod safety;
 
 use entries::Entry;
 pub use names::Names;
-pub use notice::{notices, sentence};
+pub use notice::{notices, sentence, warning_bar};
 pub use rows::flow;
 
 /// The height of the part above the list.
@@ -71,21 +71,21 @@ pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out:
     menu::show(ui, scene, &mut memory.menu, out);
 }
 
-/// The own face, the search, and the way to add somebody.
+/// The user's avatar, the search field, and the Add and Settings buttons.
 fn head(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let side = Side::of(ui);
     let me = &scene.state.me;
     let at = side.start(rect, 32.0);
     let face = Rect::from_center_size(at, vec2(40.0, 40.0));
-    let settings = scene.words.say("settings");
-    let mine = widgets::hit(ui, face, "me", &settings);
+    let profile = scene.words.say("side-profile");
+    let mine = widgets::hit(ui, face, "me", &profile);
     widgets::avatar(ui, at, 32.0, &Face { key: me.id.as_str().as_bytes(), name: &me.name });
     widgets::focus_ring(ui, &mine, face, 20);
-    if widgets::tip(mine, &settings).clicked() {
+    if widgets::tip(mine, &profile).clicked() {
         out.push(Action::Go(Page::Settings));
     }
 
-    let place = side.between(rect, 60.0, rect.width() - 56.0);
+    let place = side.between(rect, 60.0, rect.width() - 88.0);
     let place = Rect::from_center_size(place.center(), vec2(place.width(), 36.0));
     let words = scene.words.say("search");
     let room = if memory.typed.is_empty() { 0.0 } else { 24.0 };
@@ -120,8 +120,12 @@ fn head(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
     }
 
     let add = scene.words.say("side-add");
-    if widgets::icon_button(ui, side.end(rect, 28.0), Icon::UserRoundPlus, &add).clicked() {
+    if widgets::icon_button(ui, side.end(rect, 64.0), Icon::UserRoundPlus, &add).clicked() {
         out.push(Action::Ask(Dialog::Add));
+    }
+    let settings = scene.words.say("settings");
+    if widgets::icon_button(ui, side.end(rect, 28.0), Icon::Settings, &settings).clicked() {
+        out.push(Action::Go(Page::Settings));
     }
 }
 

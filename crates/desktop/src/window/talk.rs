@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
-use super::Scene;
+use super::{Scene, presence, side};
 use crate::say;
 use crate::state::{About, Action, Notice, Person, PersonId, Remark};
 use list::Entry;
@@ -13,6 +13,7 @@ mod apart;
 mod bubble;
 mod card;
 mod compose;
+mod emoji_picker;
 mod find;
 mod head;
 mod links;
@@ -22,7 +23,7 @@ mod menu;
 mod roll;
 mod scroll;
 mod select;
-mod steps;
+pub(super) mod steps;
 mod view;
 
 #[cfg(test)]
@@ -49,14 +50,11 @@ struct Talk<'a> {
     scene: Scene<'a>,
     who: &'a PersonId,
     person: &'a Person,
+    /// The name to use in sentences.
+    short_name: &'a str,
 }
 
 impl<'a> Talk<'a> {
-    /// What somebody is called among friends: the first word of their name.
-    fn first_name(&self) -> &'a str {
-        tortalk_client::words::first_name(&self.person.name)
-    }
-
     /// Who wrote a message.
     fn writer(&self, entry: &Entry<'_>) -> Cow<'a, str> {
         if entry.is_mine() {
@@ -104,7 +102,7 @@ pub fn show(
     out: &mut Vec<Action>,
 ) {
     let Some(person) = scene.state.people.get(who) else { return };
-    let talk = Talk { scene, who, person };
+    let talk = Talk { scene, who, person, short_name: scene.state.short_name(person) };
     if memory.who.as_ref() != Some(who) {
         *memory = Memory { who: Some(who.clone()), ..Memory::default() };
         memory.compose.focus = true;
@@ -116,6 +114,9 @@ pub fn show(
     }
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
     head::show(ui, head, &talk, memory, out);
+    if let Some(why) = presence::why_waiting(scene, person) {
+        middle = side::warning_bar(ui, middle, &why).1;
+    }
     if memory.find.open {
         let (bar, rest) = middle.split_top_bottom_at_y(middle.top() + find::HEIGHT);
         find::show(ui, bar, &talk, &mut memory.find, out);

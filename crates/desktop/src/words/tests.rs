@@ -126,7 +126,8 @@ fn asked() -> Asked {
 #[test]
 fn every_text_that_is_asked_for_exists() {
     // The texts of a part of the window begin with its name: `talk-send`.
-    const PARTS: [&str; 5] = ["machine-", "people-", "settings-", "side-", "talk-"];
+    const PARTS: [&str; 7] =
+        ["contact-", "edit-", "machine-", "people-", "settings-", "side-", "talk-"];
     let english = texts("en");
     let Asked { ids, strings, .. } = asked();
     let of_a_part = strings.iter().filter(|id| PARTS.iter().any(|part| id.starts_with(part)));
@@ -229,6 +230,27 @@ fn every_file_is_understood_and_every_text_can_be_said() {
 fn a_language_is_found_by_what_a_system_calls_it() {
     for (system, code) in [("de_AT.UTF-8", "de"), ("zh-CN", "zh"), ("C", "en"), ("", "en")] {
         assert_eq!(Language::find(system).code, code, "{system}");
+    }
+}
+
+#[test]
+fn times_and_dates_follow_the_locale() {
+    // 12 March 2026, 15:57 in the time zone of the test.
+    let at = jiff::civil::date(2026, 3, 12).at(15, 57, 0, 0).to_zoned(jiff::tz::TimeZone::system());
+    let at = at.expect("a valid time").timestamp().as_millisecond().unsigned_abs();
+    let later = at + 40 * 86_400_000;
+    for (language, system, clock, expected) in [
+        ("en", "en_US.UTF-8", Clock::System, "Mar 12 3:57\u{202f}PM"),
+        ("en", "en_US.UTF-8", Clock::Hours24, "Mar 12 15:57"),
+        ("en", "en_GB", Clock::System, "12 Mar 15:57"),
+        ("en", "C.UTF-8", Clock::System, "12 Mar 15:57"),
+        ("en", "POSIX", Clock::System, "12 Mar 15:57"),
+        ("en", "ru_RU.UTF-8", Clock::System, "Mar 12 15:57"),
+        ("de", "de_AT.UTF-8@euro", Clock::System, "12. März 15:57"),
+    ] {
+        let words = Words::of(language).with_time_locale(system, clock);
+        let shown = when::full(&words, at, later).replace(['\u{2068}', '\u{2069}'], "");
+        assert_eq!(shown, expected, "{language} on {system}");
     }
 }
 

@@ -109,13 +109,14 @@ impl Window {
         self.named(field).expect("it was there just now").focus();
         self.0.step();
         self.named(field).expect("it stays").type_text(text);
-        self.0.step();
+        // Text waits in the input queue until the focus has settled.
+        self.0.run_steps(4);
     }
 
     /// Presses a key.
     pub(crate) fn press(&mut self, modifiers: Modifiers, key: Key) {
         self.0.key_press_modifiers(modifiers, key);
-        self.0.step();
+        self.0.run_steps(4);
     }
 
     /// What the window knows.

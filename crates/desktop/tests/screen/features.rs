@@ -25,7 +25,7 @@ fn tests_use_the_features_that_users_get() {
     for name in PLATFORM_CRATES {
         assert_eq!(released[name], tested[name], "features of {name}, released and tested");
     }
-    for feature in ["accesskit", "clipboard", "links", "wayland", "x11"] {
+    for feature in ["accesskit", "clipboard", "wayland", "x11"] {
         assert!(released["eframe"].contains(feature), "eframe lacks the feature {feature}");
     }
 }

@@ -25,8 +25,8 @@ use std::time::{Duration, Instant};
 pub(crate) use accessibility::{Rect, Widget};
 pub(crate) use app::{App, Button};
 pub(crate) use desktop::{Desktop, Selection};
-pub(crate) use nodes::{Peer, Profile};
-pub(crate) use services::{Notification, Notifications, TrayHost};
+pub(crate) use nodes::Profile;
+pub(crate) use services::{Notifications, TrayHost};
 
 /// Limit for every wait; long enough for two busy cores.
 const TIMEOUT: Duration = Duration::from_secs(60);

@@ -7,10 +7,14 @@
 
 mod autostart;
 mod background;
+mod clipboard;
 mod features;
 mod first_contact;
 mod harness;
 mod notifications;
 mod placement;
+mod secrets;
 mod start_errors;
+mod status;
+mod typing;
 mod wayland;

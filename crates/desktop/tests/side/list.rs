@@ -1,6 +1,6 @@
 use eframe::egui::{Key, vec2};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
-use tortalk_desktop::state::{About, Action, Dialog, Notice, Order, Page, State, Why};
+use tortalk_desktop::state::{About, Action, Dialog, Notice, Order, Page, State, Tone, Why};
 use tortalk_node::control::protocol::{ContactLine, Elsewhere, Request, Status};
 
 use crate::filled::{
@@ -69,7 +69,7 @@ fn who_asks_and_who_is_near_lead_to_their_pages() {
     let mut window = open(filled());
     click(&mut window, "Bob, asks to be a contact");
     assert_eq!(window.state().state.page, Page::Request(id("39f17105")));
-    click(&mut window, "Dana, nearby now, Wants to talk");
+    click(&mut window, "Dana, nearby now, Add contact");
     assert_eq!(window.state().state.page, Page::Hello(id("40de1f6b")));
     assert!(says(&window, "Somebody new, nearby now, Say hello"), "a name may not be known yet");
 }
@@ -151,7 +151,7 @@ fn an_empty_list_says_what_to_do() {
 fn a_full_disk_is_said_above_everything() {
     let mut state = filled();
     let line = "the disk is full: free some space".to_owned();
-    state.notice = Some(Notice { about: About::Store, line });
+    state.notice = Some(Notice { about: About::Store, line, tone: Tone::Problem });
     let mut window = sized(state, vec2(360.0, 480.0));
     let notice = window.get_by_label("The disk is full: free some space").rect();
     assert!(notice.bottom() < window.get_by_label("Search").rect().top());

@@ -7,4 +7,5 @@ mod network;
 mod palette;
 mod safety;
 mod settings;
+mod status;
 mod view;

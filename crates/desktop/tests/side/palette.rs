@@ -58,7 +58,7 @@ fn a_setting_is_found_by_another_word_and_shown() {
     assert_eq!(names(&window, "Passphrase"), ["Passphrase"]);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Settings);
-    assert!(says(&window, "Nobody who takes this computer"));
+    assert!(says(&window, "Not set: anyone with this computer"));
 }
 
 #[test]

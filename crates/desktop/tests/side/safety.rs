@@ -41,7 +41,7 @@ fn last(window: &Window) -> Option<&Order> {
 #[test]
 fn the_foot_of_the_list_says_how_far_it_is_and_never_more() {
     let mut window = open(filled());
-    assert!(says(&window, "Safety: Off · relays see your location"));
+    assert!(says(&window, "Safety: Off · relays see your IP address"));
     click(&mut window, "Safety");
     let asked = Order::Ask(Request::SetSafety { on: true }, Why::Turned(true));
     assert_eq!(last(&window), Some(&asked));
@@ -51,7 +51,7 @@ fn the_foot_of_the_list_says_how_far_it_is_and_never_more() {
         (on(TorState::Looking), "Safety: Nothing leaves yet · 0 %"),
         (starting(45, None), "Safety: Nothing leaves yet · 45 %"),
         (on(TorState::Working), "Safety: On · location hidden from relays"),
-        (starting(5, Some(HeldUp::Blocked)), "Safety: Not working · nothing is sent"),
+        (starting(5, Some(HeldUp::Blocked)), "Safety: No Tor · nothing is sent"),
         (Safety { switching: true, ..on(TorState::Working) }, "Safety: Turning off"),
     ];
     for (safety, words) in steps {
@@ -64,12 +64,14 @@ fn the_foot_of_the_list_says_how_far_it_is_and_never_more() {
 fn a_tor_that_does_not_work_says_why_by_itself_with_a_way_out() {
     let mut window = open(filled());
     becomes(&mut window, starting(5, Some(HeldUp::Blocked)));
-    assert!(says(&window, "Safety is not working"));
+    assert!(says(&window, "Tor is not connected"));
     assert!(says(&window, "Tor is not reached from here"));
     assert!(says(&window, "https://bridges.torproject.org"));
     click(&mut window, "Details");
     assert_eq!(window.state().state.page, Page::Safety);
-    assert!(says(&window, "Safety is not working · nothing is sent"));
+    assert!(says(&window, "Tor is not connected · nothing is sent"));
+    assert!(says(&window, "Tor. Not connected"));
+    assert!(!says(&window, "Getting ready") && !says(&window, "Safety is on"));
     click(&mut window, "Turn off");
     assert_eq!(window.state().did.last(), Some(&Action::Safety(false)));
 }
@@ -187,7 +189,7 @@ fn a_node_of_an_earlier_version_is_told_in_its_own_words() {
     put_settings(state, SettingsLine { safety_mode: true, ..settings() });
     state.hear(News::Answer(Why::Safety, Err(refused())));
     window.run();
-    assert!(says(&window, "Safety: Not working · nothing is sent"), "it knows no Tor");
+    assert!(says(&window, "Safety: No Tor · nothing is sent"), "it knows no Tor");
 }
 
 #[test]

@@ -74,7 +74,7 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     click(&mut window, "Add");
     assert!(says(&window, "Others could listen on the way there"));
     assert!(!matches!(asked(&window), Some(Request::AddRelay { .. })));
-    click(&mut window, "Others may listen on the way");
+    click(&mut window, "Allow an unencrypted connection");
     click(&mut window, "Add");
     assert!(matches!(asked(&window), Some(Request::AddRelay { insecure: true, .. })));
     refuse(&mut window, "the disk is full");
@@ -139,9 +139,10 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     let new = Some(Secret::new("otters borrow a piano".into()));
     let last = window.state().orders.last();
     assert_eq!(last, Some(&Order::ChangePassphrase { old: None, new }));
+    window.state_mut().state.hear(News::HasPassphrase(true));
     window.state_mut().state.hear(News::Done(About::Page));
     window.run();
-    assert!(says(&window, "It is asked for when torTalk starts"));
+    assert!(says(&window, "Set: your chats are protected"));
     assert!(!says(&window, "New passphrase"), "the form is closed");
 }
 
@@ -162,10 +163,14 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     assert_eq!(window.state().orders.last(), Some(&Order::Recover(Recover::Make)));
     let sheet = Sheet { code: Secret::new(CODE.into()), address: "mesh:abc".into() };
     window.state_mut().state.hear(News::Sheet(sheet));
+    window.run();
+    window.key_press(Key::Escape);
+    window.run();
+    assert!(says(&window, CODE) && says(&window, "mesh:abc"), "only its buttons close the sheet");
+    click(&mut window, "I have stored it safely");
+    assert!(window.state().orders.contains(&Order::SettleSheet { confirmed: true }));
     window.state_mut().state.hear(News::Done(About::Page));
     recovery(&mut window, true);
-    assert!(says(&window, CODE) && says(&window, "mesh:abc"));
-    click(&mut window, "I have written it down");
     assert!(!says(&window, CODE));
     // Another one is made by who has read what it means.
     let orders = window.state().orders.len();

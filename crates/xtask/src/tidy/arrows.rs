@@ -89,7 +89,9 @@ const NAMED_BY: &[(&str, &[&str])] = &[
     ("clap*", &["cli", "relay", "sim", "desktop", "shim", "xtask"]),
     ("egui*", &["desktop"]),
     ("eframe", &["desktop"]),
-    ("icu_*", &["alike"]),
+    ("icu_casemap", &["alike"]),
+    ("icu_normalizer", &["alike"]),
+    ("icu_*", &["desktop"]),
     ("rqrr", &["qr"]),
 ];
 

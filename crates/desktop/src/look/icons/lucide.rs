@@ -90,6 +90,7 @@ icons! {
     Pin = 0xE259, "pin";
     Plus = 0xE13D, "plus";
     Power = 0xE140, "power";
+    Printer = 0xE141, "printer";
     QrCode = 0xE1DF, "qr-code";
     Radio = 0xE142, "radio";
     RefreshCw = 0xE145, "refresh-cw";
@@ -98,6 +99,7 @@ icons! {
     Router = 0xE3BF, "router";
     Save = 0xE14D, "save";
     ScanLine = 0xE258, "scan-line";
+    Scissors = 0xE14E, "scissors";
     Search = 0xE151, "search";
     SearchX = 0xE4AD, "search-x";
     Send = 0xE152, "send";

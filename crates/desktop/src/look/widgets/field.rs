@@ -2,7 +2,7 @@
 
 use eframe::egui::{
     CornerRadius, Event, Key, Rect, Response, Sense, Shape, Stroke, StrokeKind, Ui, Vec2,
-    epaint::RectShape, vec2,
+    epaint::RectShape, text::CCursorRange, vec2,
 };
 
 use super::{galley, label, paint};
@@ -12,6 +12,9 @@ use crate::look::{
     text::field::{self, Edit},
     theme::{self, R_CONTROL, Type},
 };
+
+/// The default limit. It holds several bridge lines, or an invite with the mail around it.
+const BYTES_MAX: usize = 16 * 1024;
 
 /// A field to type in, with a line of accent while it has the keyboard.
 /// `Field::new(&mut name, "Your name").show(ui)` in a layout, `place(ui, rect)` at a place; then
@@ -27,6 +30,8 @@ pub struct Field<'a> {
     rows: usize,
     most: usize,
     hidden: bool,
+    secret: bool,
+    limit: usize,
     sends: bool,
     room: f32,
 }
@@ -44,6 +49,8 @@ impl<'a> Field<'a> {
             rows: 1,
             most: 1,
             hidden: false,
+            secret: false,
+            limit: BYTES_MAX,
             sends: false,
             room: 0.0,
         }
@@ -79,9 +86,22 @@ impl<'a> Field<'a> {
         self
     }
 
-    /// The letters are not shown.
+    /// A secret that is shown as bullets. See [`Self::secret`].
     pub fn password(mut self) -> Self {
         self.hidden = true;
+        self.secret()
+    }
+
+    /// A secret in plain view: no undo history, and selecting it does not copy it. The caller
+    /// wipes the string when the field closes.
+    pub fn secret(mut self) -> Self {
+        self.secret = true;
+        self
+    }
+
+    /// Sets the most bytes that the field accepts. A longer insertion is refused with a message.
+    pub fn limit(mut self, bytes: usize) -> Self {
+        self.limit = bytes;
         self
     }
 
@@ -154,6 +174,9 @@ impl<'a> Field<'a> {
         let edit = Edit {
             lines: self.most > 1,
             hidden: self.hidden,
+            secret: self.secret,
+            limit: self.limit,
+            frame: rect,
             sends: self.sends,
             name: self.name,
             color: t.text,
@@ -170,6 +193,11 @@ impl<'a> Field<'a> {
         ui.painter().set(back, RectShape::new(rect, corner, t.field, edge, StrokeKind::Inside));
         response
     }
+}
+
+/// Focuses a field and selects its text, so that typing replaces it.
+pub fn select_all(ui: &Ui, response: &Response, text: &str) {
+    field::select(ui, response.id, Some(CCursorRange::select_all_str(text)));
 }
 
 /// Whether Enter was pressed in this field, without Shift or another key that is held.

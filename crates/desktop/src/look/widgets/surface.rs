@@ -5,7 +5,9 @@ use eframe::egui::{
     Ui, vec2,
 };
 
+use super::icon_button;
 use crate::look::{
+    icons::Icon,
     side::Side,
     theme::{self, R_CARD},
 };
@@ -49,6 +51,12 @@ pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) 
             .show(ui, |ui| ui.with_layout(column, content))
     });
     modal.should_close()
+}
+
+/// The close button in the top corner of a [`dialog`] that has no Cancel. Returns whether it was
+/// clicked.
+pub fn close_button(ui: &Ui, name: &str) -> bool {
+    icon_button(ui, Side::of(ui).at_end(ui.max_rect(), 18.0, 18.0), Icon::X, name).clicked()
 }
 
 /// A card of `width` below (or above) `from`, the thing that opened it. True when it should

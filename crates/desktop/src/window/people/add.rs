@@ -1,6 +1,6 @@
 //! Adding somebody: mine to show, theirs to take.
 
-use eframe::egui::{Align, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::code::{Code, Preview};
 use super::dropped;
@@ -10,10 +10,10 @@ use crate::look::{
     Side,
     icons::Icon,
     theme::{self, Type},
-    widgets::{Field, Kind, button, choice, dialog, entered, label},
+    widgets::{Field, Kind, button, choice, close_button, dialog, entered, label},
 };
 use crate::say;
-use crate::state::{About, Action, Camera, Machine, Page};
+use crate::state::{About, Action, Camera, Machine, Page, Tone};
 use crate::window::Scene;
 
 /// A first hello has room for this many bytes.
@@ -108,6 +108,9 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec
                 Half::Mine => mine(ui, scene, memory, out),
                 Half::Theirs => theirs(ui, scene, memory, out),
             }
+        }
+        if close_button(ui, &scene.words.say("close")) {
+            out.push(Action::Close);
         }
     });
     if close {
@@ -240,13 +243,19 @@ fn theirs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Acti
         field.request_focus();
         memory.begun = true;
     }
+    let is_picture = |event: &Event| matches!(event, Event::PasteImage(_));
+    if ui.input(|input| input.events.iter().any(is_picture)) {
+        out.push(Action::Machine(Machine::ReadClipboard));
+    }
     notice(ui, Half::Theirs, scene, memory);
     if let Some(invite) = dropped::show(ui, scene, &memory.invite) {
         memory.take(invite);
     }
     if let Some(Pasted::Invite(found)) = memory.pasted.clone() {
         ui.add_space(8.0);
-        take(ui, &found, entered(ui, &field), scene, memory, out);
+        let enter = entered(ui, &field);
+        // Undo must not bring back what was written to another person.
+        ui.push_id(&found.who, |ui| take(ui, &found, enter, scene, memory, out));
     } else {
         ui.add_space(12.0);
         scan(ui, scene, memory, out);
@@ -261,7 +270,7 @@ fn notice(ui: &mut Ui, half: Half, scene: Scene<'_>, memory: &Memory) {
     let notice = scene.state.notice.as_ref().filter(|notice| notice.about == About::Dialog);
     if let Some(notice) = notice.filter(|_| memory.used == half) {
         ui.add_space(12.0);
-        told(ui, &notice.line);
+        told(ui, notice.tone, &notice.line);
     }
 }
 
@@ -298,7 +307,7 @@ fn scan(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action
     if scan.busy {
         label(ui, Type::Small, t.soft, &say("people-add-reading"));
     } else if scan.nothing {
-        told(ui, &say("people-add-nothing"));
+        told(ui, Tone::Problem, &say("people-add-nothing"));
     } else {
         label(ui, Type::Small, t.soft, &say("people-add-drop-hint"));
         if !scene.state.nearby.is_empty() {

@@ -2,6 +2,7 @@
 
 use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
+use zeroize::{Zeroize as _, Zeroizing};
 
 use super::parts::{buttons, column, name_fault, says};
 use crate::look::{
@@ -20,7 +21,7 @@ const WIDTH: f32 = 360.0;
 #[derive(Default)]
 pub(super) struct Memory {
     name: String,
-    passphrase: String,
+    passphrase: Zeroizing<String>,
     shown: bool,
     /// Somebody wants to go on with the name as it is.
     tried: bool,
@@ -38,7 +39,7 @@ pub(super) fn show(
     let top = (rect.height() / 2.0 - 250.0).max(24.0);
     let stage = &scene.state.stage;
     if !matches!(stage, Stage::Locked { .. }) {
-        memory.passphrase.clear();
+        memory.passphrase.zeroize();
     }
     column(ui, rect, WIDTH, top, |ui| {
         sign(ui);
@@ -132,11 +133,8 @@ fn locked(
     let name = say("people-lock-field");
     let wrong = wrong && !busy && memory.passphrase.is_empty();
     let wrong = wrong.then(|| say("people-lock-wrong"));
-    let mut field = Field::new(&mut memory.passphrase, &name).room(32.0).error(wrong.as_deref());
-    if !memory.shown {
-        field = field.password();
-    }
-    let field = field.place(ui, rect);
+    let field = Field::new(&mut memory.passphrase, &name).room(32.0).error(wrong.as_deref());
+    let field = if memory.shown { field.secret() } else { field.password() }.place(ui, rect);
     if ui.memory(|all| all.focused().is_none()) {
         field.request_focus();
     }
@@ -161,8 +159,6 @@ fn locked(
         .add_enabled_ui(!busy, |ui| button(ui, Kind::Main, None, &go, Some(ui.available_width())));
     let asked = pressed.inner.clicked() || entered(ui, &field);
     if !busy && asked && !memory.passphrase.is_empty() {
-        // egui keeps what was typed for Ctrl Z: nobody needs that here.
-        ui.data_mut(|data| data.remove::<eframe::egui::text_edit::TextEditState>(field.id));
         memory.shown = false;
         out.push(Action::Unlock(Secret::new(std::mem::take(&mut memory.passphrase))));
     }

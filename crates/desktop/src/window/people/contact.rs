@@ -7,7 +7,9 @@ use super::parts::{buttons, name_fault, points, says, told};
 use crate::look::{
     icons::Icon,
     theme::{self, Type},
-    widgets::{Anchor, Face, Field, Kind, avatar, dialog, entered, label, line},
+    widgets::{
+        Anchor, Face, Field, Kind, avatar, close_button, dialog, entered, label, line, select_all,
+    },
 };
 use crate::say;
 use crate::state::{About, Action, PersonId};
@@ -23,6 +25,8 @@ pub(super) struct Memory {
     differ: bool,
     /// The new name, once the old one was put there.
     name: Option<String>,
+    /// The name field has had the focus.
+    has_focused: bool,
 }
 
 /// Two people and the number that both of them see.
@@ -74,6 +78,9 @@ pub(super) fn verify(
             };
             says(ui, Type::Small, true, &why, 0.0);
         });
+        if close_button(ui, &scene.words.say("close")) {
+            out.push(Action::Close);
+        }
     });
     if close {
         out.push(Action::Close);
@@ -160,14 +167,15 @@ pub(super) fn rename(
     let close = dialog(ui, &title, 400.0, |ui| {
         says(ui, Type::Title, false, &title, 4.0);
         says(ui, Type::Body, true, &say("people-rename-text"), 16.0);
-        let begins = memory.name.is_none();
+        // A dialog is measured invisibly first, and cannot take the focus then.
+        let begins = ui.is_visible() && !std::mem::replace(&mut memory.has_focused, true);
         let name = memory.name.get_or_insert_with(|| old.to_owned());
         let fault =
             if name.trim().is_empty() { Some("people-rename-empty") } else { name_fault(name) };
         let (error, label_of) = (fault.map(say), say("people-rename-field"));
         let field = Field::new(name, &label_of).error(error.as_deref()).show(ui);
         if begins {
-            field.request_focus();
+            select_all(ui, &field, name);
         }
         let name = name.trim();
         let alike = alike::name(name);
@@ -178,10 +186,12 @@ pub(super) fn rename(
         }
         ui.add_space(16.0);
         notice(ui, scene);
-        let pressed = ui.add_enabled_ui(fault.is_none(), |ui| {
-            buttons(ui, &[(Kind::Main, None, &say("people-rename-go"))]).is_some()
-        });
-        if fault.is_none() && (pressed.inner || entered(ui, &field)) {
+        let (cancel, go) = (say("cancel"), say("people-rename-go"));
+        let pressed = buttons(ui, &[(Kind::Quiet, None, &cancel), (Kind::Main, None, &go)]);
+        let is_valid = !name.is_empty() && name_fault(name).is_none();
+        if pressed == Some(0) {
+            out.push(Action::Close);
+        } else if is_valid && (pressed.is_some() || entered(ui, &field)) {
             let same = name == old;
             let rename = Action::Rename(who.clone(), name.to_owned());
             out.push(if same { Action::Close } else { rename });
@@ -250,9 +260,9 @@ fn sure(
 }
 
 /// What did not work, where the person tried it.
-fn notice(ui: &mut Ui, scene: Scene<'_>) {
+pub(super) fn notice(ui: &mut Ui, scene: Scene<'_>) {
     if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Dialog) {
-        told(ui, &notice.line);
+        told(ui, notice.tone, &notice.line);
         ui.add_space(12.0);
     }
 }

@@ -11,7 +11,7 @@ use crate::look::{
     theme::{self, Type},
     widgets::{Anchor, Kind, button, galley, icon_button, label, mix, paint, words},
 };
-use crate::state::{Action, Page, PersonId};
+use crate::state::{Action, Page, PersonId, Tone};
 use crate::window::Scene;
 
 /// The header of a page.
@@ -150,16 +150,20 @@ pub(super) fn warning(
 }
 
 /// What came of something, good or bad, where the person did it.
-pub(super) fn told(ui: &mut Ui, text: &str) {
+pub(super) fn told(ui: &mut Ui, tone: Tone, text: &str) {
     let t = theme::of(ui);
+    let (ink, glyph, role) = match tone {
+        Tone::Problem => (t.warn, Icon::Info, Role::Alert),
+        Tone::Success => (t.good, Icon::CircleCheck, Role::Status),
+    };
     let width = ui.available_width();
     let said = galley(ui, Type::Body, t.text, text, width - 48.0, usize::MAX);
     let size = vec2(width, said.size().y + 20.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
-    response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, text));
-    ui.painter().rect_filled(rect, theme::R_CONTROL, mix(t.page, t.warn, 0.1));
+    response.widget_info(|| WidgetInfo::labeled(role, true, text));
+    ui.painter().rect_filled(rect, theme::R_CONTROL, mix(t.page, ink, 0.1));
     let side = Side::of(ui);
-    icon(ui, side.at(rect, 20.0, 20.0), 16.0, Icon::Info, t.warn);
+    icon(ui, side.at(rect, 20.0, 20.0), 16.0, glyph, ink);
     let x = side.start(rect, 36.0).x - if side.is_rtl() { said.size().x } else { 0.0 };
     paint(ui, pos2(x, rect.top() + 10.0), said);
 }
@@ -172,7 +176,7 @@ pub(super) fn says(ui: &mut Ui, ty: Type, soft: bool, text: &str, below: f32) {
 }
 
 /// The start of who somebody is, in groups: what tells two people of one name apart.
-pub(super) fn digits(who: &PersonId) -> String {
+pub(in crate::window) fn digits(who: &PersonId) -> String {
     let start: Vec<char> = who.as_str().chars().take(8).collect();
     let groups: Vec<String> = start.chunks(4).map(|group| group.iter().collect()).collect();
     groups.join(" ")

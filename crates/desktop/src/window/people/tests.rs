@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use eframe::egui::{DroppedFile, Event, Key, Modifiers, Rect};
+use eframe::egui::{DroppedFile, Event, Key, Modifiers, Rect, Role};
 use egui_kittest::Harness;
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 
@@ -83,6 +83,15 @@ fn tab_to(window: &mut Harness<'_, Shown>, label: &str) {
         press(window, Key::Tab);
     }
     panic!("Tab does not come to {label:?}");
+}
+
+#[test]
+fn a_success_is_not_presented_as_a_warning() {
+    let mut state = filled();
+    state.act(Action::Ask(Dialog::Add));
+    state.hear(News::Succeeded(About::Dialog, "Saved to here".into()));
+    let window = window(state, "en", [1280.0, 860.0]);
+    assert_eq!(window.get_by_label("Saved to here").accesskit_node().role(), Role::Status);
 }
 
 #[test]
@@ -201,7 +210,8 @@ fn somebody_is_added_by_the_keyboard_alone() {
     };
     assert_eq!(adds(&window), 1);
     let line = "The store is full: make room.".to_owned();
-    window.state_mut().state.notice = Some(Notice { about: About::Dialog, line });
+    window.state_mut().state.notice =
+        Some(Notice { about: About::Dialog, line, tone: crate::state::Tone::Problem });
     window.run();
     assert!(says(&window, "The store is full"));
     tab_to(&mut window, "Say hello");

@@ -14,6 +14,8 @@ const KEYS: &[(&str, &str)] = &[
     ("Ctrl N", "side-add"),
     ("Ctrl ,", "settings"),
     ("Ctrl F", "side-keys-search"),
+    ("Ctrl E", "talk-emoji"),
+    ("Ctrl L", "settings-lock-now"),
     ("Alt ↑  Alt ↓", "side-keys-next"),
     ("Ctrl 1 – 9", "side-keys-first"),
     ("Enter", "side-keys-send"),
@@ -42,6 +44,9 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
             widgets::words(ui, at, Anchor::Start, Type::Strong, t.text, keys, 140.0);
             let (_, rest) = side.split(rect.shrink2(vec2(0.0, 6.0)), 148.0);
             crate::window::side::flow(ui, rest, Type::Body, t.soft, &does);
+        }
+        if widgets::close_button(ui, &scene.words.say("close")) {
+            out.push(Action::Close);
         }
     });
     if close {

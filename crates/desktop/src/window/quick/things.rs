@@ -117,6 +117,9 @@ fn actions(scene: Scene<'_>) -> Vec<Thing<'_>> {
         let copy = Action::Machine(Machine::Copy(state.me.invite.clone()));
         all.push(thing(Icon::Copy, "side-palette-copy-invite", "", copy));
     }
+    if state.can_lock() {
+        all.push(thing(Icon::Lock, "settings-lock-now", "Ctrl L", Action::Lock));
+    }
     if let Some(who) = state.open_chat().filter(|who| state.people.contains_key(*who)) {
         let name = state.name_of(who);
         let muted = state.notes.is_muted(who);
@@ -127,6 +130,13 @@ fn actions(scene: Scene<'_>) -> Vec<Thing<'_>> {
             "side-really",
             really,
             Action::Ask(Dialog::Verify(who.clone())),
+        ));
+        let words = format!("{}: {name}", scene.words.say("contact-title"));
+        all.push(about(
+            Icon::UserRound,
+            "contact-title",
+            words,
+            Action::Go(Page::Contact(who.clone())),
         ));
         let (id, icon) =
             if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };

@@ -5,12 +5,13 @@ use eframe::egui::Ui;
 use super::controls::{few, list};
 use super::{Desk, Part, passphrase};
 use crate::look::widgets::{group, on_off};
-use crate::prefs::{Animations, Notifications, Prefs, SCALES, Theme};
+use crate::prefs::{Animations, Clock, Notifications, Prefs, SCALES, Theme};
 use crate::state::{Action, Machine};
 use crate::words::LANGUAGES;
 
 const THEMES: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 const ANIMATIONS: [Animations; 3] = [Animations::System, Animations::On, Animations::Off];
+const CLOCKS: [Clock; 3] = [Clock::System, Clock::Hours12, Clock::Hours24];
 const NOTIFICATIONS: [Notifications; 4] =
     [Notifications::All, Notifications::Names, Notifications::Hidden, Notifications::Off];
 
@@ -21,10 +22,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         desk.part(ui, Part::Animations, animations);
         desk.part(ui, Part::Size, size);
         desk.part(ui, Part::Language, language);
+        desk.part(ui, Part::Clock, clock);
         desk.part(ui, Part::Notifications, notifications);
         desk.part(ui, Part::Autostart, autostart);
         desk.part(ui, Part::Background, background);
         desk.part(ui, Part::Passphrase, passphrase::show);
+        passphrase::lock(ui, desk);
     });
 }
 
@@ -87,6 +90,15 @@ fn language(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     if let Some(at) = list(ui, desk, Part::Language, "", &options, chosen) {
         let code = at.checked_sub(1).map_or("", |at| LANGUAGES[at].code);
         like(desk, Part::Language, |prefs| code.clone_into(&mut prefs.language));
+    }
+}
+
+fn clock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+    let options = says(desk, ["settings-clock-system", "settings-clock-12", "settings-clock-24"]);
+    let now = desk.scene.state.prefs.clock;
+    let chosen = CLOCKS.iter().position(|clock| *clock == now).unwrap_or(0);
+    if let Some(at) = few(ui, desk, Part::Clock, "", &options, chosen) {
+        like(desk, Part::Clock, |prefs| prefs.clock = CLOCKS[at]);
     }
 }
 

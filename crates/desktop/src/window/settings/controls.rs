@@ -156,7 +156,7 @@ pub(super) fn field(
     let mut inner = ui.new_child(UiBuilder::new().max_rect(left));
     let response = Field::new(text, name).hint(hint).error(wrong).place(&mut inner, left);
     if *fresh {
-        response.request_focus();
+        widgets::select_all(ui, &response, text);
     }
     let ready = ready(text);
     let at = Rect::from_center_size(side.end(right, wide / 2.0), vec2(wide, 36.0));

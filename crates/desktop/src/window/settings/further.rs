@@ -1,7 +1,7 @@
 //! Who is not on this network: relays, and why nobody is seen.
 
 use eframe::egui::Ui;
-use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState, Unreached};
+use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState};
 use tortalk_node::{RELAYS_MAX, RelayUrl, Scheme};
 
 use super::controls::{Says, field, inside, is_there};
@@ -12,6 +12,7 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, group, on_off, row, row_button};
 use crate::say;
 use crate::state::{Action, Page};
+use crate::window::relay_status;
 use crate::window::safety::Shown;
 
 /// A relay that is being added.
@@ -59,7 +60,7 @@ fn relays(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         ui.push_id(&relay.url, |ui| own(ui, desk, relay, line));
     }
     for line in state.relays().iter().filter(|line| line.adopted) {
-        let (how, _) = standing(desk, Some(line));
+        let (how, _) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
         row(ui, &line.url, &say!(desk.scene.words, "settings-relay-adopted", how = &how), 0.0);
     }
     if settings.relays.len() < RELAYS_MAX {
@@ -76,7 +77,8 @@ fn relays(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
 /// A relay of the settings, with how it stands with it.
 fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, relay: &RelaySetting, line: Option<&RelayLine>) {
     let t = theme::of(ui);
-    let (how, glyph) = standing(desk, line);
+    let (how, glyph) =
+        relay_status::describe(desk.scene, line.map(|line| (line.state, line.reason)));
     let key = relay.key.as_deref().and_then(|key| key.get(..16));
     let pinned = key.map(|key| say!(desk.scene.words, "settings-relay-key", key = key));
     let open = relay.insecure.then(|| desk.scene.words.say("settings-relay-insecure").into_owned());
@@ -92,51 +94,6 @@ fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, relay: &RelaySetting, line: Option<
     let remove = say!(desk.scene.words, "settings-relay-remove", url = &relay.url);
     if widgets::icon_button(ui, side.end(place, 28.0), Icon::Trash, &remove).clicked() {
         desk.change(Part::Relays, Action::RemoveRelay(relay.url.clone()));
-    }
-}
-
-/// How it stands with a relay, in words and as an icon.
-fn standing(desk: &Desk<'_, '_>, line: Option<&RelayLine>) -> (String, Icon) {
-    let safety = desk.scene.state.safety.on;
-    let (id, glyph) = match line.map(|line| (line.state, line.reason)) {
-        Some((RelayState::Up, _)) => ("up", Icon::Check),
-        Some((RelayState::NoTor, _)) => ("no-tor", Icon::CloudOff),
-        Some((state @ (RelayState::NotPrivate | RelayState::Safety), reason)) => {
-            (not_private(state, reason), Icon::TriangleAlert)
-        }
-        // Since then Safety was switched on, and Tor is used.
-        Some((_, Some(Unreached::NotDialled))) if safety => ("connecting", Icon::Cloud),
-        Some((_, Some(Unreached::NotDialled))) => ("not-dialled", Icon::CloudOff),
-        None | Some((RelayState::Connecting, _)) => ("connecting", Icon::Cloud),
-        Some((RelayState::Unreachable, reason)) => match reason {
-            Some(Unreached::Refused) => ("refused", Icon::CloudOff),
-            Some(Unreached::TimedOut) => ("silent", Icon::CloudOff),
-            Some(Unreached::NoRoute) => ("no-way", Icon::CloudOff),
-            Some(Unreached::NoAddress) => ("no-address", Icon::CloudOff),
-            _ => ("unreachable", Icon::CloudOff),
-        },
-        Some((RelayState::OtherKey, _)) => ("other-key", Icon::TriangleAlert),
-        Some((RelayState::NotARelay, _)) => ("no-relay", Icon::TriangleAlert),
-        Some((RelayState::Full, _)) => ("full", Icon::TriangleAlert),
-        Some(_) => ("unreachable", Icon::CloudOff),
-    };
-    (desk.scene.words.say(&format!("settings-relay-{id}")).into_owned(), glyph)
-}
-
-/// Why nothing is sent to a relay on whose way others could listen.
-const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static str {
-    match reason {
-        Some(Unreached::Clock) => "clock",
-        Some(Unreached::Expired) => "expired",
-        Some(Unreached::NotYetValid) => "not-yet-valid",
-        Some(Unreached::OtherName) => "other-name",
-        Some(Unreached::UnknownIssuer) => "unknown-issuer",
-        Some(Unreached::NoTls) => "no-tls",
-        Some(Unreached::OtherTls) => "other-tls",
-        Some(Unreached::InTheClear) => "in-the-clear",
-        Some(Unreached::NoAuthorities) => "no-authorities",
-        _ if matches!(state, RelayState::Safety) => "safety",
-        _ => "not-private",
     }
 }
 

@@ -31,8 +31,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
             desk.part(ui, Part::Port, |ui, desk| port(ui, desk, settings));
             desk.part(ui, Part::Interfaces, |ui, desk| interfaces(ui, desk, settings));
             desk.part(ui, Part::Peers, |ui, desk| peers(ui, desk, settings));
-            let means = desk.scene.words.say("settings-hello-means");
             let (on, key) = (settings.request_receipts, "messages.request_receipts");
+            let means =
+                desk.scene.words.say(if on { "settings-hello-on" } else { "settings-hello-off" });
             switch(ui, desk, Part::RequestReceipts, &means, on, key);
         }
     });
@@ -89,9 +90,9 @@ fn wanted(typed: &str) -> Option<Value> {
 fn interfaces(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     const KEY: &str = "network.interfaces";
     let words = desk.scene.words;
-    let (title, means) =
-        (words.say(Part::Interfaces.title()), words.say("settings-interfaces-means"));
     let mut all = settings.interfaces.is_none();
+    let title = words.say(Part::Interfaces.title());
+    let means = words.say(if all { "settings-interfaces-on" } else { "settings-interfaces-off" });
     if on_off(ui, &title, &means, &mut all) {
         let here = || Value::from(settings.interfaces_here.clone());
         let value = if all { Value::Null } else { here() };

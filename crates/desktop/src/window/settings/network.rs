@@ -174,6 +174,7 @@ fn around(ui: &mut Ui, desk: &Desk<'_, '_>) {
         row(ui, &words.say("settings-relays"), &relays, 0.0);
         let carried = say!(words, "settings-network-carried", count = status.carried.envelopes);
         let waiting = say!(words, "settings-network-waiting", count = status.waiting);
-        row(ui, &carried, &waiting, 0.0);
+        // The count leaves out messages that cannot be sealed yet, so zero proves nothing.
+        row(ui, &carried, if status.waiting > 0 { &waiting } else { "" }, 0.0);
     });
 }

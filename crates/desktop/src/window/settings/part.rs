@@ -21,6 +21,8 @@ pub enum Part {
     Size,
     /// The language.
     Language,
+    /// The 12-hour or 24-hour clock.
+    Clock,
     /// What notifications show.
     Notifications,
     /// Starting with the computer.
@@ -65,6 +67,7 @@ impl Part {
         Self::Animations,
         Self::Size,
         Self::Language,
+        Self::Clock,
         Self::Notifications,
         Self::Autostart,
         Self::Background,
@@ -92,6 +95,7 @@ impl Part {
             Self::Animations => "settings-animations",
             Self::Size => "settings-size",
             Self::Language => "settings-language",
+            Self::Clock => "settings-clock",
             Self::Notifications => "settings-notifications",
             Self::Autostart => "settings-autostart",
             Self::Background => "settings-background",

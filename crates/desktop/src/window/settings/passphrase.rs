@@ -40,14 +40,14 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let (means, does) = if set {
         ("settings-passphrase-is-set", "settings-passphrase-change")
     } else {
-        ("settings-passphrase-means", "settings-passphrase-set")
+        ("settings-passphrase-not-set", "settings-passphrase-set")
     };
     if button_row(ui, &title, &say(means), &say(does)) {
         let open = desk.memory.passphrase.take();
         desk.memory.passphrase = open.is_none().then(Form::default);
     }
     let Some(mut form) = desk.memory.passphrase.take() else { return };
-    let busy = state.passphrase.is_changing();
+    let busy = state.passphrase.is_changing;
     let wrong = desk.wrong(Part::Passphrase);
     if form.sent && !busy && wrong.is_none() {
         // It is done.
@@ -67,6 +67,21 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     desk.memory.passphrase = Some(form);
 }
 
+/// The row that locks the app, where that is possible.
+pub(super) fn lock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
+    let say = |id| desk.scene.words.say(id);
+    if desk.scene.state.can_lock()
+        && button_row(
+            ui,
+            &say("settings-lock"),
+            &say("settings-lock-means"),
+            &say("settings-lock-now"),
+        )
+    {
+        desk.out.push(Action::Lock);
+    }
+}
+
 /// The fields; true when the form is to be sent.
 fn fill_in(
     ui: &mut Ui,
@@ -82,7 +97,7 @@ fn fill_in(
     let mut fresh = !std::mem::replace(&mut form.begun, true);
     let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
         let field = Field::new(text, name).error(wrong);
-        let response = if shown { field.show(ui) } else { field.password().show(ui) };
+        let response = if shown { field.secret() } else { field.password() }.show(ui);
         enter |= entered(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();

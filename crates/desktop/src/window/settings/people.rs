@@ -28,7 +28,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
                 .map(|who| words.say(&format!("settings-visible-{who}")).into_owned());
             let chosen = VISIBLE.iter().position(|who| *who == settings.visibility).unwrap_or(0);
             let means = ["everyone", "contacts", "nobody"][chosen];
-            let means = words.say(&format!("settings-visible-{means}-means"));
+            let safety = &desk.scene.state.safety;
+            let means = if safety.on && !safety.networks.iter().any(|network| network.trusted) {
+                words.say("settings-visible-untrusted")
+            } else {
+                words.say(&format!("settings-visible-{means}-means"))
+            };
             if let Some(now) = few(ui, desk, Part::Visible, &means, &options, chosen) {
                 desk.change(Part::Visible, Action::SetVisible(VISIBLE[now]));
             }
@@ -36,8 +41,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         let carried = desk.scene.state.status.as_ref().map_or(0, |status| status.carried.envelopes);
         let means = say!(desk.scene.words, "settings-carry-means", count = carried);
         switch(ui, desk, Part::Carry, &means, settings.carry, "network.carry");
-        let means = desk.scene.words.say("settings-read-means");
         let on = settings.read_receipts;
+        let means = desk.scene.words.say(if on { "settings-read-on" } else { "settings-read-off" });
         switch(ui, desk, Part::ReadReceipts, &means, on, "messages.read_receipts");
         desk.part(ui, Part::Blocked, blocked);
     });

@@ -10,7 +10,7 @@ use super::{Desk, Part};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Field, Kind, entered, group, row};
 use crate::say;
-use crate::state::{Action, Recover, Secret, Sheet};
+use crate::state::{Action, Recover, Secret};
 use crate::words::Words;
 
 /// What is typed from a sheet, while the form is open.
@@ -48,7 +48,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// Whether there is a code, and the sheet of a new one.
+/// The row that says whether there is a code, and makes one.
 fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, has_one: bool) {
     let (state, words) = (desk.scene.state, desk.scene.words);
     let (means, does) = if has_one {
@@ -80,30 +80,6 @@ fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, has_one: bool) {
     if make && !state.recovery.busy {
         desk.change(Part::Recovery, Action::Recover(Recover::Make));
     }
-    if let Some(sheet) = &state.recovery.sheet {
-        inside(ui, |ui| {
-            if write_down(ui, sheet, words) {
-                desk.out.push(Action::WrittenDown);
-            }
-        });
-    }
-}
-
-/// What is to be on paper; true when it is.
-fn write_down(ui: &mut Ui, sheet: &Sheet, words: &Words) -> bool {
-    let t = theme::of(ui);
-    widgets::label(ui, Type::Strong, t.warn, &words.say("settings-recovery-write"));
-    ui.add_space(8.0);
-    for (name, text, step) in [
-        ("settings-recovery-code", sheet.code.as_str(), Type::Digits),
-        ("settings-recovery-address", &sheet.address, Type::Body),
-    ] {
-        widgets::label(ui, Type::Small, t.soft, &words.say(name));
-        widgets::label(ui, step, t.text, text);
-        ui.add_space(8.0);
-    }
-    let does = words.say("settings-recovery-written");
-    widgets::button(ui, Kind::Main, None, &does, None).clicked()
 }
 
 /// A row that opens into what is to be typed from a sheet.
@@ -150,8 +126,8 @@ fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
     ui.add_space(12.0);
     let mut enter = false;
     let mut fresh = !std::mem::replace(&mut form.begun, true);
-    let mut field = |ui: &mut Ui, text: &mut String, name: &str, wrong: Option<&str>| {
-        let response = Field::new(text, name).error(wrong).show(ui);
+    let mut field = |ui: &mut Ui, field: Field<'_>| {
+        let response = field.show(ui);
         enter |= entered(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();
@@ -160,12 +136,13 @@ fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
     };
     let mut ready = true;
     if part == Part::Lost {
-        field(ui, &mut form.address, &words.say("settings-lost-address"), None);
+        field(ui, Field::new(&mut form.address, &words.say("settings-lost-address")));
         ready = Invite::find(&form.address).is_ok();
     }
     let read = Code::parse(&form.code);
     let wrong = read.as_ref().err().and_then(|error| wrong(words, error));
-    field(ui, &mut form.code, &words.say("settings-recovery-code"), wrong.as_deref());
+    let name = words.say("settings-recovery-code");
+    field(ui, Field::new(&mut form.code, &name).secret().error(wrong.as_deref()));
     // A last letter and Enter may come in one frame.
     ready &= Code::parse(&form.code).is_ok();
     let button = |ui: &mut Ui| widgets::button(ui, Kind::Main, None, &words.say(does), None);

@@ -74,6 +74,8 @@ fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
             let (is, to_do) = answer(words, &trouble.into());
             format!("{is}. {to_do}")
         }
+        // The heading has the reason; a stalled start is not progress.
+        _ if is_above => words.say("settings-tor-fails").into_owned(),
         (_, TorState::Off, _) => words.say("settings-tor-off").into_owned(),
         (_, TorState::Looking, _) => say!(words, "settings-tor-starting", percent = 0_u64),
         (_, TorState::Starting, _) => say!(words, "settings-tor-starting", percent = percent),
@@ -87,6 +89,7 @@ fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
     // A name, in every language.
     row(ui, "Tor", &does, 0.0);
     let service = match safety.onion_service {
+        _ if safety.tor.state != TorState::Working => None,
         OnionServiceState::Up => Some("settings-service-up"),
         OnionServiceState::Announcing => Some("settings-service-soon"),
         _ if safety.on && safety.tor.control == Some(false) => Some("settings-service-relays"),

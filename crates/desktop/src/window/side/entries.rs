@@ -120,10 +120,7 @@ fn people<'a>(
     let asks = |near: &&Near| state.requests.iter().any(|one| one.identity == near.id.as_str());
     let mut near: Vec<&Near> = state.nearby.values().filter(|near| !asks(near)).collect();
     if !near.is_empty() {
-        // Who wants to talk stands first.
-        near.sort_by(|a, b| {
-            b.wants_contact.cmp(&a.wants_contact).then_with(|| a.name.cmp(&b.name))
-        });
+        near.sort_by_key(|near| &near.name);
         all.extend(near.into_iter().map(Entry::Near));
     } else if hidden {
         all.extend([quiet("side-hidden"), Entry::Leads("side-change", Action::Go(Page::Settings))]);

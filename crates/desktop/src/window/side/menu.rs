@@ -8,7 +8,7 @@ use crate::look::icons::Icon;
 use crate::look::theme;
 use crate::look::widgets::{self, Lead, menu_row};
 use crate::say;
-use crate::state::{Action, Dialog, PersonId};
+use crate::state::{Action, Dialog, Page, PersonId};
 
 /// A menu that is open.
 pub(super) struct Menu {
@@ -57,6 +57,8 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: Scene<'_>, take_keys: bool) -> Optio
     if take_keys {
         first.request_focus();
     }
+    let details = Action::Go(Page::Contact(who.clone()));
+    row(ui, Lead::Icon(Icon::UserRound), &say("contact-title"), details);
     row(ui, Lead::Icon(Icon::Pencil), &say("side-rename"), ask(Dialog::Rename));
     row(ui, Lead::Icon(sound), &say(mute), Action::Mute(who.clone(), !muted));
     let (line, _) = ui.allocate_exact_size(vec2(ui.available_width(), 9.0), Sense::hover());

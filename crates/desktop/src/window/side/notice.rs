@@ -16,12 +16,32 @@ pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) 
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
     let all = match elsewhere {
         None => all,
-        Some(Elsewhere::Card) => bar(ui, all, &scene.words.say("side-elsewhere-before")).1,
-        Some(_) => bar(ui, all, &scene.words.say("side-elsewhere")).1,
+        Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.say("side-elsewhere-before")).1,
+        Some(_) => warning_bar(ui, all, &scene.words.say("side-elsewhere")).1,
     };
-    let notice = scene.state.notice.as_ref().filter(|notice| notice.about == About::Store);
+    let all = if scene.state.drafts_unsaved {
+        warning_bar(ui, all, &scene.words.say("side-drafts-unsaved")).1
+    } else {
+        all
+    };
+    let all = scene.state.key_change.map_or(all, |percent| {
+        let line = crate::say!(scene.words, "side-key-change", percent = u64::from(percent));
+        let (bar, rest) = warning_bar(ui, all, &line);
+        widgets::progress(
+            ui,
+            bar.with_min_y(bar.bottom() - 3.0),
+            f32::from(percent) / 100.0,
+            &line,
+        );
+        rest
+    });
+    let notice = scene
+        .state
+        .notice
+        .as_ref()
+        .filter(|notice| matches!(notice.about, About::Store | About::App));
     let Some(notice) = notice else { return all };
-    let (bar, rest) = bar(ui, all, &sentence(&notice.line));
+    let (bar, rest) = warning_bar(ui, all, &sentence(&notice.line));
     let close = Side::of(ui).at_end(bar, 28.0, 22.0);
     if widgets::icon_button(ui, close, Icon::X, &scene.words.say("close")).clicked() {
         out.push(Action::Understood);
@@ -30,7 +50,7 @@ pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) 
 }
 
 /// Paints a line; returns where, and what is left below.
-fn bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
+pub fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let room = all.width() - 44.0 - 52.0;

@@ -16,6 +16,7 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Anchor};
 use crate::say;
 use crate::state::{Action, Near, Page, Person, PersonId};
+use crate::window::talk::steps;
 use crate::words::when;
 
 /// Where words begin, beside the faces.
@@ -153,7 +154,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: Scene<'_>, names: &Names) -> Respon
 
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 44.0, &face(&person.id, &person.name));
-    if person.here {
+    if person.is_online() {
         widgets::here_dot(ui, at, 44.0, fill);
     }
 
@@ -223,7 +224,7 @@ impl Last {
             return Self { lead: None, text: say(id), state: None };
         };
         let text = last.text.as_deref().map_or_else(|| say("side-needs-update"), one_line);
-        Self { lead: None, text, state: last.state.as_deref().and_then(state_icon) }
+        Self { lead: None, text, state: last.state.is_some().then(|| steps::sign(last)) }
     }
 }
 
@@ -242,25 +243,14 @@ fn chat_said(
     if person.unread > 0 {
         said.push(say!(scene.words, "side-unread", count = person.unread));
     }
-    for (so, id) in
-        [(person.here, "side-here"), (person.verified, "side-verified"), (muted, "side-muted")]
-    {
+    for (so, id) in [
+        (person.is_online(), "side-here"),
+        (person.verified, "side-verified"),
+        (muted, "side-muted"),
+    ] {
         said.extend(so.then(|| say(id)));
     }
     said.join(", ")
-}
-
-/// The icon of a state, by the node's word for it.
-fn state_icon(word: &str) -> Option<icons::State> {
-    Some(match word {
-        "queued" | "waiting for key" => icons::State::Waiting,
-        "handed" => icons::State::WithFriend,
-        "at relay" => icons::State::AtRelay,
-        "delivered" => icons::State::Delivered,
-        "read" => icons::State::Read,
-        "not confirmed" => icons::State::Failed,
-        _ => return None,
-    })
 }
 
 /// As much of a text as a line can show.
@@ -311,7 +301,7 @@ fn near(ui: &mut Ui, who: &Near, scene: Scene<'_>, names: &Names) -> Response {
     let side = Side::of(ui);
     let somebody = scene.words.say("side-somebody");
     let shown = name_or_somebody(&who.name, &somebody);
-    let does = scene.words.say(if who.wants_contact { "side-wants" } else { "side-say-hello" });
+    let does = scene.words.say(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
     let chosen = scene.state.page == Page::Hello(who.id.clone());
     let said = format!("{shown}, {}, {does}", scene.words.say("side-here"));
     let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);

@@ -85,7 +85,7 @@ fn card(
     out: &mut Vec<Action>,
 ) {
     let t = theme::of(ui);
-    let id = if memory.failed { "side-safety-failed-title" } else { "side-safety" };
+    let id = if memory.failed { "side-safety-no-tor" } else { "side-safety" };
     let title = scene.words.say(id);
     let mut done = None;
     let from = foot.shrink2(vec2(12.0, 0.0));

@@ -9,18 +9,20 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{Kind, button, dialog, label, mix};
 use crate::say;
 use crate::state::{Action, Dialog, Machine, Page};
-use crate::window::Scene;
+use crate::window::{Scene, settings};
 
 /// Paints what stands there while nobody was chosen.
 pub(super) fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>) {
     let (t, say) = (theme::of(ui), scene.words);
     let first = scene.state.people.values().all(|person| person.is_blocked());
-    let (title, hint) = if first {
-        ("talk-empty", "talk-empty-hint")
-    } else if scene.state.nearby.is_empty() {
-        ("talk-choose", "talk-choose-alone")
-    } else {
-        ("talk-choose", "talk-choose-hint")
+    let (has_requests, has_nearby) =
+        (!scene.state.requests.is_empty(), !scene.state.nearby.is_empty());
+    let (title, hint) = match (first, has_requests, has_nearby) {
+        (true, true, _) => ("talk-empty-request", "talk-empty-request-hint"),
+        (true, false, true) => ("talk-empty-nearby", "talk-empty-nearby-hint"),
+        (true, false, false) => ("talk-empty", "talk-empty-hint"),
+        (false, _, true) => ("talk-choose", "talk-choose-hint"),
+        (false, _, false) => ("talk-choose", "talk-choose-alone"),
     };
     let width = rect.width().min(440.0) - 32.0;
     // Whoever begins is told while there is still time to write the code down.
@@ -46,15 +48,18 @@ pub(super) fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Ac
             if button(ui, Kind::Main, Some(Icon::UserRoundPlus), &add, Some(232.0)).clicked() {
                 out.push(Action::Ask(Dialog::Add));
             }
-            ui.add_space(8.0);
-            let why = say.say("talk-why-nobody");
-            if button(ui, Kind::Quiet, None, &why, Some(232.0)).clicked() {
-                out.push(Action::Go(Page::Network));
+            if !has_requests && !has_nearby {
+                ui.add_space(8.0);
+                let why = say.say("talk-why-nobody");
+                if button(ui, Kind::Quiet, None, &why, Some(232.0)).clicked() {
+                    out.push(Action::Go(Page::Network));
+                }
             }
             if no_code {
                 ui.add_space(8.0);
                 let code = say.say("settings-recovery");
                 if button(ui, Kind::Quiet, None, &code, Some(232.0)).clicked() {
+                    settings::open_at(ui.ctx(), settings::Part::Recovery);
                     out.push(Action::Go(Page::Settings));
                 }
             }
@@ -72,7 +77,7 @@ pub(super) fn link(ui: &Ui, url: &str, scene: Scene<'_>, out: &mut Vec<Action>) 
     let say = scene.words;
     let host = links::host(url);
     let title = say.say("talk-link");
-    let before = out.len();
+    let (before, mut cancelled) = (out.len(), false);
     let close = dialog(ui, &title, 464.0, |ui| {
         let t = theme::of(ui);
         label(ui, Type::Title, t.text, &title);
@@ -98,8 +103,11 @@ pub(super) fn link(ui: &Ui, url: &str, scene: Scene<'_>, out: &mut Vec<Action>) 
         if button(ui, Kind::Quiet, Some(Icon::Copy), &copy, Some(ui.available_width())).clicked() {
             out.push(Action::Machine(Machine::Copy(url.to_owned())));
         }
+        ui.add_space(8.0);
+        let cancel = say.say("cancel");
+        cancelled = button(ui, Kind::Quiet, None, &cancel, Some(ui.available_width())).clicked();
     });
-    if close || out.len() > before {
+    if close || cancelled || out.len() > before {
         out.push(Action::Close);
     }
 }

@@ -121,11 +121,11 @@ impl Foot {
     fn new(ui: &Ui, talk: &Talk<'_>, entry: Entry<'_>, time: &str, room: f32) -> Self {
         let t = theme::of(ui);
         let words = talk.scene.words;
-        let name = talk.first_name();
+        let name = talk.short_name;
         let (sign, state, note) = match entry {
             Entry::Message(_) if !entry.is_mine() => (None, String::new(), None),
             Entry::Message(message) => {
-                let sign = steps::sign(message.state.as_deref().unwrap_or_default());
+                let sign = steps::sign(message);
                 let state = steps::state(words, message, name);
                 let note = (!steps::is_plain(message)).then(|| state.clone());
                 (Some(sign), state, note)
@@ -177,7 +177,7 @@ fn text_of(ui: &Ui, talk: &Talk<'_>, entry: Entry<'_>, room: f32) -> (Arc<Galley
 fn request(talk: &Talk<'_>, entry: Entry<'_>) -> Option<String> {
     let Entry::Message(message) = entry else { return None };
     let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
-    let words = || talk.scene.words.tell(id, &[("name", talk.first_name().into())]);
+    let words = || talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
     message.request.then(words)
 }
 
@@ -187,7 +187,7 @@ fn time(talk: &Talk<'_>, entry: Entry<'_>, day: u64) -> String {
     let Talk { scene, .. } = talk;
     let said = |at| {
         if when::same_day(at, day) {
-            when::time(at)
+            when::time(scene.words, at)
         } else {
             when::full(scene.words, at, scene.now)
         }
@@ -197,8 +197,8 @@ fn time(talk: &Talk<'_>, entry: Entry<'_>, day: u64) -> String {
             let (written, came) = (said(message.sent_at), said(message.stored_at));
             say!(scene.words, "talk-late", written = &written, came = &came)
         }
-        Entry::Message(message) => when::time(message.sent_at),
-        Entry::Unsent(unsent) => when::time(unsent.at),
+        Entry::Message(message) => when::time(scene.words, message.sent_at),
+        Entry::Unsent(unsent) => when::time(scene.words, unsent.at),
     }
 }
 

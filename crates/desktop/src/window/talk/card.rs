@@ -55,7 +55,7 @@ fn sent(
     out: &mut Vec<Action>,
 ) -> bool {
     let (say, person) = (talk.scene.words, talk.person);
-    let steps = steps::steps(say, message, talk.first_name(), person.has_card);
+    let steps = steps::steps(say, message, talk.short_name, person.has_card);
     let remedy = steps::remedy(message.state.as_deref().unwrap_or_default());
     let others = matches!(message.state.as_deref(), Some("handed" | "at relay"));
     let mut done = false;

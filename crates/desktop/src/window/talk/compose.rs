@@ -1,14 +1,17 @@
 //! The field to write in.
 
 use eframe::egui::text::{CCursor, CCursorRange};
-use eframe::egui::text_edit::TextEditState;
-use eframe::egui::{Event, Id, Key as Press, Rect, Response, Ui, pos2, vec2};
+use eframe::egui::{
+    Event, Id, Key as Press, Modifiers, Rect, Response, TextBuffer as _, Ui, pos2, vec2,
+};
 use tortalk_node::TEXT_BYTES_MAX;
 
 use super::Talk;
+use super::emoji_picker::{Outcome, Picker};
 use super::view::column;
 use crate::look::Side;
 use crate::look::icons::{Icon, icon};
+use crate::look::text::field::{select, selection};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{
     Anchor, Field, Kind, button, entered, focus_ring, hit, hover, icon_button, mix, tip, words,
@@ -18,6 +21,9 @@ use crate::state::{Action, Unsent};
 
 /// Lines that are seen at once; more of them scroll.
 const LINES_MAX: usize = 6;
+/// The longest draft. It exceeds a message by enough to shorten a text in place. Layout time and
+/// memory grow with the text, so a longer paste is refused.
+const DRAFT_BYTES_MAX: usize = 80 * 1024;
 /// Room around the field.
 const AROUND: f32 = 12.0;
 /// A line above the field: what is wrong with the text or with the conversation.
@@ -32,6 +38,8 @@ pub(super) struct Memory {
     to_end: bool,
     /// Its name.
     id: Option<Id>,
+    /// The emoji picker, while it is open.
+    picker: Option<Picker>,
 }
 
 impl Memory {
@@ -62,7 +70,7 @@ pub(super) fn height(ui: &Ui, rect: Rect, talk: &Talk<'_>) -> f32 {
 }
 
 fn field<'a>(text: &'a mut String, name: &'a str) -> Field<'a> {
-    Field::new(text, name).rows(1, LINES_MAX).sends().room(40.0)
+    Field::new(text, name).rows(1, LINES_MAX).sends().room(72.0).limit(DRAFT_BYTES_MAX)
 }
 
 /// Letters that have to go before a text can be sent.
@@ -118,18 +126,23 @@ pub(super) fn show(
     }
 
     type_anywhere(ui, talk, memory);
-    let name = say!(say, "talk-write-to", name = talk.first_name());
+    let name = say!(say, "talk-write-to", name = talk.short_name);
     let mut text = begun.to_owned();
     let response = field(&mut text, &name).place(ui, place);
     memory.id = Some(response.id);
+    // Read before the focus can move here: Enter in another field must not send the draft.
+    let enter = entered(ui, &response);
     if std::mem::take(&mut memory.focus) {
         response.request_focus();
     }
     if std::mem::take(&mut memory.to_end) {
-        let mut state = TextEditState::load(ui.ctx(), response.id).unwrap_or_default();
-        let end = CCursor::new(text.chars().count());
-        state.cursor.set_char_range(Some(CCursorRange::one(end)));
-        state.store(ui.ctx(), response.id);
+        select(ui, response.id, Some(CCursorRange::one(CCursor::new(text.chars().count()))));
+    }
+    if let Some(emoji) = pick_emoji(ui, place, talk, memory, out) {
+        let end = CCursorRange::one(CCursor::new(text.chars().count()));
+        let mut caret = text.delete_selected(&selection(ui, response.id).unwrap_or(end));
+        text.insert_text_at(&mut caret, emoji, usize::MAX);
+        select(ui, response.id, Some(CCursorRange::one(caret)));
     }
     let up = ui.input(|input| input.key_pressed(Press::ArrowUp) && input.modifiers.is_none());
     if text.is_empty() && begun.is_empty() && up && response.has_focus() {
@@ -142,7 +155,7 @@ pub(super) fn show(
 
     let ready = !text.trim().is_empty() && over == 0;
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
-    if (entered(ui, &response) || button.clicked()) && ready {
+    if (enter || button.clicked()) && ready {
         out.push(Action::Send(talk.who.clone(), text));
         response.request_focus();
         return Sent::Yes;
@@ -151,6 +164,33 @@ pub(super) fn show(
         out.push(Action::Draft(talk.who.clone(), text));
     }
     Sent::No
+}
+
+/// Paints the emoji button and the picker. Returns the emoji that was picked.
+fn pick_emoji(
+    ui: &Ui,
+    field: Rect,
+    talk: &Talk<'_>,
+    memory: &mut Memory,
+    out: &mut Vec<Action>,
+) -> Option<&'static str> {
+    let center = pos2(Side::of(ui).end(field, 60.0).x, field.bottom() - 22.0);
+    let button = icon_button(ui, center, Icon::Smile, &talk.scene.words.say("talk-emoji"));
+    let shortcut = talk.scene.state.dialog.is_none()
+        && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::E));
+    let outcome = match (button.clicked() || shortcut, &mut memory.picker) {
+        (false, None) => return None,
+        (true, Some(_)) => Outcome::Closed,
+        (_, picker) => picker.get_or_insert_default().show(ui, button.rect, talk, out),
+    };
+    let picked = match outcome {
+        Outcome::Open => return None,
+        Outcome::Closed => None,
+        Outcome::Picked(emoji) => Some(emoji),
+    };
+    (memory.picker, memory.focus) = (None, true);
+    ui.ctx().request_repaint();
+    picked
 }
 
 /// Whether a text went out in this frame.

@@ -1,17 +1,17 @@
 //! Who it is, whether they are there, and what can be done about them.
 
-use eframe::egui::{Color32, Rect, Stroke, Ui, vec2};
-use tortalk_client::words::safety::Stand;
+use eframe::egui::{CursorIcon, Rect, Stroke, Ui, vec2};
 
 use super::{Memory, Talk};
 use crate::look::Side;
 use crate::look::icons::{Icon, icon};
-use crate::look::theme::{self, Tokens, Type};
+use crate::look::theme::{self, Type};
 use crate::look::widgets::{
     self, Anchor, Face, Lead, avatar, here_dot, hit, icon_button, menu_row, tip, words,
 };
 use crate::say;
 use crate::state::{Action, Dialog, Page};
+use crate::window::presence;
 use crate::window::safety::Shown;
 
 /// Paints the header.
@@ -36,7 +36,7 @@ pub(super) fn show(
     }
     let face = side.start(rect, from + 20.0);
     avatar(ui, face, 40.0, &Face { key: person.id.as_str().as_bytes(), name: &person.name });
-    if person.here {
+    if person.is_online() {
         here_dot(ui, face, 40.0, t.page);
     }
     from += 52.0;
@@ -69,6 +69,13 @@ pub(super) fn show(
     }
 
     let room = rect.width() - end - 26.0 - from;
+    let title = side.between(rect, from - 52.0, from + room.min(240.0)).shrink2(vec2(0.0, 8.0));
+    let details = say.say("contact-title");
+    let open = hit(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);
+    widgets::focus_ring(ui, &open, title, 8);
+    if open.clicked() {
+        out.push(Action::Go(Page::Contact(person.id.clone())));
+    }
     let sign = if person.verified { 24.0 } else { 0.0 };
     let at = side.at(rect, from, rect.height() / 2.0 - 10.0);
     let name = words(ui, at, Anchor::Start, Type::Heading, t.text, &person.name, room - sign);
@@ -76,47 +83,23 @@ pub(super) fn show(
         let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
         icon(ui, center, 16.0, Icon::BadgeCheck, t.good);
-        let means = say!(say, "talk-verified", name = talk.first_name());
+        let means = say!(say, "talk-verified", name = talk.short_name);
         let badge = hit(ui, Rect::from_center_size(center, vec2(24.0, 24.0)), "verified", &means);
         if badge.clicked() {
             out.push(Action::Ask(Dialog::Verify(person.id.clone())));
         }
         tip(badge, &means);
     }
-    let (id, ink) = presence(t, talk);
+    let (id, ink) = presence::line(t, scene, person);
     let at = side.at(rect, from, rect.height() / 2.0 + 11.0);
     words(ui, at, Anchor::Start, Type::Small, ink, &say.say(id), room);
-}
-
-/// Whether somebody is there, and what happens to messages while they are not.
-fn presence(t: &Tokens, talk: &Talk<'_>) -> (&'static str, Color32) {
-    let person = talk.person;
-    let cut_off = matches!(talk.scene.state.stand(), Stand::GettingReady { .. } | Stand::CutOff(_));
-    if person.is_blocked() {
-        ("talk-blocked", t.bad)
-    } else if talk.scene.state.claimed.contains(talk.who) {
-        ("talk-claimed", t.bad)
-    } else if person.moved {
-        ("talk-moved", t.warn)
-    } else if person.here {
-        ("talk-here", t.good)
-    } else if !person.has_card {
-        ("talk-not-accepted", t.soft)
-    } else if cut_off {
-        // req: TOR-53
-        ("talk-away-no-tor", t.warn)
-    } else if person.relays > 0 {
-        ("talk-away-relay", t.soft)
-    } else {
-        ("talk-away-friends", t.soft)
-    }
 }
 
 /// What can be done about somebody.
 fn menu(ui: &Ui, from: Rect, talk: &Talk<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let (say, who) = (talk.scene.words, || talk.who.clone());
     let muted = talk.scene.state.notes.is_muted(talk.who);
-    let is_it = say!(say, "talk-is-it", name = talk.first_name());
+    let is_it = say!(say, "talk-is-it", name = talk.short_name);
     let mut search = false;
     let before = out.len();
     let close = widgets::menu(ui, "talk menu", from, |ui| {
@@ -125,6 +108,8 @@ fn menu(ui: &Ui, from: Rect, talk: &Talk<'_>, memory: &mut Memory, out: &mut Vec
             out.extend(clicked.then_some(action));
         };
         let ask = Action::Ask;
+        let details = say.say("contact-title");
+        row(ui, Lead::Icon(Icon::UserRound), &details, Action::Go(Page::Contact(who())));
         row(ui, Lead::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
         row(ui, Lead::Icon(Icon::Pencil), &say.say("talk-rename"), ask(Dialog::Rename(who())));
         let bell = if muted { Icon::Bell } else { Icon::BellOff };

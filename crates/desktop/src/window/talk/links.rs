@@ -16,22 +16,22 @@ pub(super) struct Link {
 /// The shortest part behind `mesh:` that is taken for an invite: no word is that long.
 const INVITE_CHARS_MIN: usize = 32;
 
+/// The start of a web link without a scheme.
+const WWW: &str = "www.";
+
 /// All addresses of a text, in order.
 pub(super) fn find(text: &str) -> Vec<Link> {
     let mut links: Vec<Link> = Vec::new();
-    if text.contains("://") {
-        let web = |range: &Range<usize>| {
-            let scheme = text[range.clone()].split("://").next().unwrap_or_default();
-            ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known))
-        };
-        let found = LinkFinder::new()
-            .kinds(&[LinkKind::Url])
-            .links(text)
-            .map(|link| link.start()..link.end());
-        links.extend(found.filter(web).map(|range| Link { range, invite: false }));
+    if text.contains("://") || find_ignoring_case(text, WWW).is_some() {
+        let mut finder = LinkFinder::new();
+        finder.kinds(&[LinkKind::Url]).url_must_have_scheme(false);
+        let web = finder.links(text).filter(|link| {
+            ["http://", "https://", WWW].iter().any(|start| starts_with(link.as_str(), start))
+        });
+        links.extend(web.map(|link| Link { range: link.start()..link.end(), invite: false }));
     }
     let mut from = 0;
-    while let Some(at) = find_scheme(&text[from..]) {
+    while let Some(at) = find_ignoring_case(&text[from..], "mesh:") {
         let start = from + at;
         let code = &text[start + 5..];
         let len = code.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(code.len());
@@ -46,9 +46,19 @@ pub(super) fn find(text: &str) -> Vec<Link> {
     links
 }
 
-/// Where `mesh:` begins, in any case: codes are written in capitals.
-fn find_scheme(text: &str) -> Option<usize> {
-    text.as_bytes().windows(5).position(|five| five.eq_ignore_ascii_case(b"mesh:"))
+/// The URL that a web link opens: `www.` links get a scheme.
+pub(super) fn url(link: &str) -> String {
+    if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
+}
+
+fn starts_with(text: &str, prefix: &str) -> bool {
+    text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+}
+
+/// Finds an ASCII prefix in any case: QR codes hold invites in capitals.
+fn find_ignoring_case(text: &str, prefix: &str) -> Option<usize> {
+    let mut windows = text.as_bytes().windows(prefix.len());
+    windows.position(|window| window.eq_ignore_ascii_case(prefix.as_bytes()))
 }
 
 /// Whose page an address opens: its host, as browsers read it.
@@ -84,6 +94,15 @@ mod tests {
             [("https://example.org/a_(b)", false), ("HTTP://example.net", false)]
         );
         assert_eq!(found("file:///etc/passwd javascript://x%0aalert(1) a.b c:d"), []);
+    }
+
+    #[test]
+    fn www_links_are_found_and_open_over_https() {
+        let text =
+            "Try www.example.org/a?b=c, WWW.example.net. Not awww.nice or me@www.example.com";
+        assert_eq!(found(text), [("www.example.org/a?b=c", false), ("WWW.example.net", false)]);
+        assert_eq!(url("www.example.org/a"), "https://www.example.org/a");
+        assert_eq!(url("http://www.example.org"), "http://www.example.org");
     }
 
     #[test]

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use eframe::egui::text_edit::TextEditState;
-use eframe::egui::{CursorIcon, Event, Galley, Key as Press, Modifiers, Pos2, Rect, Response, Ui};
+use eframe::egui::{
+    CursorIcon, Event, Galley, Key as Press, Modifiers, OutputCommand, Pos2, Rect, Response, Ui,
+};
 
 use super::Talk;
 use super::list::{Entry, Key, List};
@@ -65,6 +67,12 @@ pub(super) fn select(
     let over = |text: &Text| pointer.is_some_and(|at| text.rect.contains(at));
     if area.hovered() && texts.iter().any(over) {
         ui.ctx().set_cursor_icon(CursorIcon::Text);
+    }
+    // Selected text is the primary selection, which a middle click pastes.
+    if (area.drag_stopped() || clicks > 1)
+        && let Some(marked) = memory.selection.filter(|marked| !marked.is_empty())
+    {
+        ui.ctx().send_cmd(OutputCommand::TextSelectionSettled(copied(&marked, list, talk)));
     }
     keys(ui, list, talk, memory, out);
 }

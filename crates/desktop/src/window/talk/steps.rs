@@ -29,9 +29,12 @@ pub(super) enum Remedy {
     Again,
 }
 
-/// The sign beside a message with this state.
-pub(super) fn sign(state: &str) -> Sign {
-    match state {
+/// The delivery icon of an outgoing message.
+pub(in crate::window) fn sign(message: &MessageLine) -> Sign {
+    let reached = || matches!(words::state_of(message, ""), Sentence::Reached(_));
+    match message.state.as_deref().unwrap_or_default() {
+        // Carriers never take a contact request.
+        "handed" if message.request || reached() => Sign::Sent,
         "handed" => Sign::WithFriend,
         "at relay" => Sign::AtRelay,
         "delivered" => Sign::Delivered,
@@ -69,10 +72,8 @@ pub(super) fn steps(words: &Words, message: &MessageLine, name: &str, accepted: 
 /// The sign of a step. One that comes next is drawn hollow, whatever its sign.
 const fn sign_of(step: Sentence<'_>) -> Sign {
     match step {
-        Sentence::Took(_)
-        | Sentence::SomebodyTook
-        | Sentence::OthersTook(_)
-        | Sentence::Reached(_) => Sign::WithFriend,
+        Sentence::Took(_) | Sentence::SomebodyTook | Sentence::OthersTook(_) => Sign::WithFriend,
+        Sentence::Reached(_) => Sign::Sent,
         Sentence::RelayHas | Sentence::AnotherRelayHas => Sign::AtRelay,
         Sentence::OnDevice(_) => Sign::Delivered,
         Sentence::Read(_) => Sign::Read,
@@ -194,6 +195,15 @@ mod tests {
                 assert_eq!(said("settings-network-waiting"), words::waiting(count));
             }
         }
+    }
+
+    #[test]
+    fn only_a_carrier_gets_the_carrier_icon() {
+        let mut message = super::super::tests::said("out", "Hello", 0);
+        message.state = Some("handed".to_owned());
+        assert_eq!(sign(&message), Sign::WithFriend);
+        message.request = true;
+        assert_eq!(sign(&message), Sign::Sent);
     }
 
     /// A sentence that is missing above would not be compared.

@@ -121,6 +121,10 @@ fn button(window: &Window, at: Pos2, pressed: bool) {
     window.event(Event::PointerButton { pos: at, button, pressed, modifiers });
 }
 
+fn time(at: u64) -> String {
+    crate::words::when::time(&Words::of("en"), at)
+}
+
 /// What was put into the clipboard last.
 fn copied(window: &Window) -> Option<&str> {
     window.state().done.iter().rev().find_map(|action| match action {

@@ -11,7 +11,7 @@ use super::list::{Entry, Key, List};
 use super::mark::{self, Text};
 use super::roll::{self, Place, Spot, View};
 use super::select::Selection;
-use super::{Talk, menu, scroll, steps};
+use super::{Talk, links, menu, scroll, steps};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{Anchor, words};
 use crate::state::{Action, Dialog, End, Thread, Toward};
@@ -229,7 +229,7 @@ fn paint(
         let top = column.top() + spot.top;
         let done = bubble.show(ui, talk, column, top, &look);
         if let Some((url, invite)) = done.link {
-            let dialog = || Action::Ask(Dialog::Link(url.clone()));
+            let dialog = || Action::Ask(Dialog::Link(links::url(&url)));
             out.push(if invite { Action::Invite(url) } else { dialog() });
         }
         if let Some(foot) = done.foot {
@@ -351,7 +351,7 @@ fn nothing(ui: &Ui, rect: Rect, talk: &Talk<'_>, thread: &Thread) {
     }
     let t = theme::of(ui);
     let id = if talk.person.has_card { "talk-nothing" } else { "talk-nothing-accepted" };
-    let said = talk.scene.words.tell(id, &[("name", talk.first_name().into())]);
+    let said = talk.scene.words.tell(id, &[("name", talk.short_name.into())]);
     let at = pos2(rect.center().x, rect.center().y);
     words(ui, at, Anchor::Middle, Type::Body, t.soft, &said, column(rect).width());
 }

@@ -11,7 +11,6 @@ use super::wait_for;
 // Bit numbers of `AtspiStateType`.
 const CHECKED: u32 = 4;
 const EDITABLE: u32 = 7;
-const ENABLED: u32 = 8;
 const FOCUSABLE: u32 = 11;
 const FOCUSED: u32 = 12;
 const PRESSED: u32 = 20;
@@ -31,8 +30,6 @@ type CacheItem = (Object, Object, Object, i32, i32, Vec<String>, String, u32, St
 pub(crate) struct Widget {
     /// The label, without the bidi isolation marks around inserted names.
     pub(crate) name: String,
-    /// The accessible description.
-    pub(crate) description: String,
     states: u32,
     object: Object,
 }
@@ -48,10 +45,6 @@ impl Widget {
 
     pub(crate) const fn is_editable(&self) -> bool {
         self.has(EDITABLE)
-    }
-
-    pub(crate) const fn is_enabled(&self) -> bool {
-        self.has(ENABLED)
     }
 
     /// True for a switch that is on and for a chosen option or row.
@@ -103,9 +96,8 @@ impl ScreenReader {
     pub(super) fn widgets(&self, pid: u32) -> Option<Vec<Widget>> {
         let cache = object(&self.bus_name(pid)?, "/org/a11y/atspi/cache");
         let items: Vec<CacheItem> = call(&self.bus, &cache, "org.a11y.atspi.Cache.GetItems", &())?;
-        let widget = |(object, .., name, _, description, states): CacheItem| Widget {
+        let widget = |(object, .., name, _, _, states): CacheItem| Widget {
             name: name.replace(['\u{2068}', '\u{2069}'], ""),
-            description,
             states: states.first().copied().unwrap_or(0),
             object,
         };

@@ -17,8 +17,6 @@ pub(crate) enum Button {
     Left = 1,
     Middle = 2,
     Right = 3,
-    WheelUp = 4,
-    WheelDown = 5,
 }
 
 /// The app's process, killed on drop. A failing test prints its widgets and its log.

@@ -193,7 +193,6 @@ impl Session {
             ("HOME", path("home").into()),
             ("XDG_RUNTIME_DIR", path("run").into()),
             ("LANG", "C.UTF-8".into()),
-            ("BROWSER", "xdg-open".into()),
             ("GSETTINGS_BACKEND", "memory".into()),
             ("LIBGL_ALWAYS_SOFTWARE", "1".into()),
             // Xvfb reports an arbitrary physical size, from which winit would derive a scale.

@@ -186,7 +186,7 @@ fn text_is_marked_over_several_messages() {
     button(&window, second.left_top() + vec2(60.0, 40.0), false);
     window.event(Event::Copy);
     window.run();
-    let (a, b) = (crate::words::when::time(NOW - 180_000), crate::words::when::time(NOW - 120_000));
+    let (a, b) = (time(NOW - 180_000), time(NOW - 120_000));
     let both = format!("[{a}] Bob: first words\n[{b}] You: second");
     assert_eq!(copied(&window), Some(both.as_str()));
 
@@ -255,7 +255,6 @@ fn what_is_special_about_a_message_is_said() {
     let mut window = talk_with(Node::with([late, early, newer, hello]), |state| {
         state.people.get_mut(&who()).expect("Bob").missing = 2;
     });
-    let time = crate::words::when::time;
     let both =
         format!("Written \u{2068}{}\u{2069}, came \u{2068}{}", time(NOW - 6_000_000), time(NOW));
     for words in [
@@ -284,14 +283,14 @@ fn the_header_says_whether_somebody_is_there() {
     fn bob(state: &mut State) -> &mut crate::state::Person {
         state.people.get_mut(&who()).expect("Bob")
     }
-    says(&mut window, "friends take your messages along", |_| {});
-    says(&mut window, "the relay keeps your messages", |state| bob(state).relays = 1);
+    says(&mut window, "messages wait for them or a mutual contact", |_| {});
+    says(&mut window, "will try their relay", |state| bob(state).relays = 1);
     says(&mut window, "nothing leaves until Tor works", |state| {
         *state.safety = crate::window::access::cut_off();
     });
     says(&mut window, "Here now", |state| bob(state).here = true);
     says(&mut window, "Has not accepted yet", |state| {
-        (bob(state).here, bob(state).has_card) = (false, false);
+        bob(state).has_card = false;
     });
     says(&mut window, "Unblock", |state| bob(state).blocked = true);
 }
@@ -301,7 +300,7 @@ fn the_menu_of_the_header_does_what_it_says() {
     let mut window = talk(Node::default());
     for (words, dialog) in [
         ("Is this really", Dialog::Verify(who())),
-        ("Change the name", Dialog::Rename(who())),
+        ("Rename", Dialog::Rename(who())),
         ("Block", Dialog::Block(who())),
         ("Remove from contacts", Dialog::Remove(who())),
     ] {

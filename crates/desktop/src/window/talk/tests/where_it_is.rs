@@ -27,7 +27,7 @@ fn the_card_says_who_did_what_and_what_comes_next() {
         ],
     );
     click(&mut window, "On \u{2068}Bob");
-    let time = crate::words::when::time(NOW - 9 * 60_000);
+    let time = time(NOW - 9 * 60_000);
     says(
         &window,
         &[

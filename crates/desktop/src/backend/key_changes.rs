@@ -1,0 +1,114 @@
+//! Changes of the passphrase and the recovery code, for which the node is closed and reopened.
+
+use tortalk_client::profiles::{self, KeyChangeProgress};
+use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::invite::Invite;
+use tortalk_node::profile::PassphraseError;
+
+use super::recover::Pending;
+use super::{Desk, Tell, to_passphrase};
+use crate::state::{About, News, Recover, Secret};
+
+impl Desk {
+    pub(super) async fn change_passphrase(&mut self, old: Option<Secret>, new: Option<Secret>) {
+        let (dir, old) = (self.dir.clone(), old.as_ref().and_then(to_passphrase));
+        let now = new.as_ref().and_then(to_passphrase);
+        let progress = key_change_progress(self.tell.clone());
+        let changed = self.alone(move || {
+            let profile = profiles::open(&dir, profiles::given(old));
+            let profile = profile.map_err(|error| error.to_string())?;
+            match profiles::change_passphrase(profile, now.as_ref(), progress) {
+                Ok(()) => Ok(Ok(())),
+                // The new passphrase applies in spite of this error.
+                Err(error @ PassphraseError::Unfinished(_)) => Ok(Err(error.to_string())),
+                Err(error) => Err(error.to_string()),
+            }
+        });
+        let changed = changed.await;
+        if changed.is_ok() {
+            self.passphrase = new;
+        }
+        self.go_on(changed.flatten()).await;
+    }
+
+    pub(super) async fn recover(&mut self, what: Recover) {
+        let prepared = match (&what, self.bare_address().await) {
+            // Closing the node would drop every link, and restart Tor, for nothing.
+            (Recover::Make, Some(address)) => Ok(Pending::new_code(address)),
+            _ => {
+                let dir = self.dir.clone();
+                let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
+                self.alone(move || Pending::prepare(&dir, passphrase, &what)).await
+            }
+        };
+        match prepared {
+            Ok((pending, Some(sheet))) => {
+                self.pending = Some(pending);
+                if self.open.is_none() {
+                    self.open().await;
+                }
+                self.tell.news(News::Sheet(sheet));
+            }
+            Ok((pending, None)) => self.commit(pending).await,
+            Err(line) => self.go_on(Err(line)).await,
+        }
+    }
+
+    /// Commits the operation whose sheet is on screen, or discards it.
+    pub(super) async fn settle_sheet(&mut self, confirmed: bool) {
+        match self.pending.take().filter(|_| confirmed) {
+            Some(pending) => self.commit(pending).await,
+            None => self.go_on(Ok(())).await,
+        }
+    }
+
+    async fn commit(&mut self, pending: Pending) {
+        let dir = self.dir.clone();
+        let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
+        let progress = key_change_progress(self.tell.clone());
+        let done = self.alone(move || pending.commit(&dir, passphrase, progress)).await;
+        self.go_on(done).await;
+    }
+
+    /// The open profile's invite without mailbox and relays, as a recovery sheet shows it.
+    async fn bare_address(&self) -> Option<String> {
+        let answer = self.open.as_ref()?.session.request(Request::Address).await;
+        let Ok(Response::Address(address)) = answer else { return None };
+        let identity = Invite::find(&address.address).ok()?.identity();
+        Some(Invite::Bare { identity }.to_text())
+    }
+
+    /// Does something to the profile for which no node may have it open.
+    async fn alone<T: Send + 'static>(
+        &mut self,
+        work: impl FnOnce() -> Result<T, String> + Send + 'static,
+    ) -> Result<T, String> {
+        if self.open.as_ref().is_some_and(|open| open.session.is_running()) {
+            let line = "another program has this profile open: end it first, then try again";
+            return Err(line.to_owned());
+        }
+        self.close_or_log().await;
+        tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.to_string()))
+    }
+
+    /// Opens the profile again after [`Self::alone`], and tells what came of it.
+    async fn go_on(&mut self, done: Result<(), String>) {
+        if self.open.is_none() {
+            self.open().await;
+        }
+        self.tell.news(match done {
+            Ok(()) => News::Done(About::Page),
+            Err(line) => News::Told(About::Page, line),
+        });
+    }
+}
+
+/// Reports each new percentage of a key change.
+fn key_change_progress(tell: Tell) -> impl FnMut(KeyChangeProgress) {
+    let mut last = None;
+    move |progress| {
+        if last.replace(progress.percent()) != Some(progress.percent()) {
+            tell.news(News::KeyChange(progress.percent()));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Ordered delivery of input events.
+//!
+//! egui hands every widget all events of a frame at once. After a stall, "yes", Enter, "no" would
+//! reach the composer as one text, and text typed after Alt+Down would reach the previous
+//! conversation. [`InputQueue`] spreads such a backlog over several frames, so that each command
+//! takes effect before the next event is delivered.
+
+use std::collections::VecDeque;
+
+use eframe::egui::{Context, Event, Key, Plugin, RawInput};
+
+/// Frames without keyboard input after a command: one to show the new view, and one for the
+/// keyboard focus to arrive in it.
+const SETTLE_FRAMES: u8 = 2;
+
+/// The egui plugin that holds events back until it is their turn.
+#[derive(Default)]
+pub(crate) struct InputQueue {
+    pending: VecDeque<Event>,
+    settle_frames: u8,
+}
+
+/// How an event may be batched with others.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Class {
+    /// Motion, key releases and the like: may share a frame with anything.
+    Passive,
+    /// Inserts text: may share a frame with other text.
+    Text,
+    /// Moves the caret or edits at it: needs a frame of its own.
+    Edit,
+    /// May change the view or the focus: needs a frame of its own, and then time to settle.
+    Command,
+    /// A pointer button. egui hit-tests only the last pointer position of a frame.
+    Button { pressed: bool },
+}
+
+impl Plugin for InputQueue {
+    fn debug_name(&self) -> &'static str {
+        "InputQueue"
+    }
+
+    fn input_hook(&mut self, _: &Context, input: &mut RawInput) {
+        input.events.drain(..).for_each(|event| self.push(event));
+        input.events = self.next_batch();
+    }
+
+    fn on_end_pass(&mut self, ui: &mut eframe::egui::Ui) {
+        if !self.pending.is_empty() || self.settle_frames > 0 {
+            ui.ctx().request_repaint();
+        }
+    }
+}
+
+impl InputQueue {
+    fn push(&mut self, event: Event) {
+        // Auto-repeat of a held key is compressed. Otherwise it could outrun the frame rate, and
+        // the key would go on acting after its release.
+        let is_repeat = matches!(event, Event::Key { pressed: true, .. })
+            && class(&event) != Class::Text
+            && self.pending.back() == Some(&event);
+        if !is_repeat {
+            self.pending.push_back(event);
+        }
+    }
+
+    fn next_batch(&mut self) -> Vec<Event> {
+        let is_settling = self.settle_frames > 0;
+        self.settle_frames = self.settle_frames.saturating_sub(1);
+        let mut batch = Vec::new();
+        let mut has_text = false;
+        while let Some(class) = self.pending.front().map(class) {
+            let must_wait = match class {
+                Class::Passive => false,
+                Class::Text => is_settling,
+                Class::Edit | Class::Command => is_settling || has_text,
+                // A delay would turn a double click into two clicks.
+                Class::Button { .. } => has_text,
+            };
+            if must_wait {
+                break;
+            }
+            batch.extend(self.pending.pop_front());
+            match class {
+                Class::Passive => {}
+                Class::Text => has_text = true,
+                Class::Edit | Class::Button { pressed: true } => break,
+                Class::Command | Class::Button { pressed: false } => {
+                    self.settle_frames = SETTLE_FRAMES;
+                    break;
+                }
+            }
+        }
+        batch
+    }
+}
+
+fn class(event: &Event) -> Class {
+    match event {
+        Event::Text(_) | Event::Ime(_) | Event::Paste(_) => Class::Text,
+        Event::Copy | Event::Cut | Event::MiddleClickPaste { .. } => Class::Edit,
+        Event::PasteImage(_) | Event::AccessKitActionRequest(_) => Class::Command,
+        Event::PointerButton { pressed, .. } => Class::Button { pressed: *pressed },
+        Event::Key { key, pressed: true, modifiers, .. } => match key {
+            Key::Enter | Key::Escape | Key::Tab | Key::Menu | Key::F10 => Class::Command,
+            _ if modifiers.alt || modifiers.command => Class::Command,
+            Key::ArrowUp
+            | Key::ArrowDown
+            | Key::ArrowLeft
+            | Key::ArrowRight
+            | Key::Home
+            | Key::End
+            | Key::PageUp
+            | Key::PageDown
+            | Key::Backspace
+            | Key::Delete => Class::Edit,
+            _ => Class::Text,
+        },
+        _ => Class::Passive,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use eframe::egui::Modifiers;
+
+    use super::*;
+
+    fn key(key: Key, pressed: bool) -> Event {
+        Event::Key { key, physical_key: None, pressed, repeat: false, modifiers: Modifiers::NONE }
+    }
+
+    fn frames(events: Vec<Event>) -> Vec<Vec<Event>> {
+        let mut queue = InputQueue::default();
+        events.into_iter().for_each(|event| queue.push(event));
+        std::iter::from_fn(|| (!queue.pending.is_empty()).then(|| queue.next_batch())).collect()
+    }
+
+    #[test]
+    fn text_is_batched_and_a_command_settles_before_more_text() {
+        let text = |text: &str| Event::Text(text.to_owned());
+        let enter = key(Key::Enter, true);
+        let events = vec![text("y"), text("es"), enter.clone(), text("no")];
+        let expected = [vec![text("y"), text("es")], vec![enter], vec![], vec![], vec![text("no")]];
+        assert_eq!(frames(events), expected);
+    }
+
+    #[test]
+    fn auto_repeat_is_compressed_and_separate_presses_are_kept() {
+        let (down, up) = (key(Key::Backspace, true), key(Key::Backspace, false));
+        let presses = |events| frames(events).concat().iter().filter(|e| **e == down).count();
+        assert_eq!(presses(vec![down.clone(); 50]), 1);
+        assert_eq!(presses(vec![down.clone(), up.clone(), down.clone(), up]), 2);
+    }
+}

@@ -1,0 +1,81 @@
+//! The recovery sheet as a text file and as a printable page. Both are in English, like the sheet
+//! of the command line: the PDF fonts cover only Latin letters.
+
+use std::fs::OpenOptions;
+use std::io::{self, Write as _};
+use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
+use std::path::{Path, PathBuf};
+
+use tempfile::TempDir;
+use zeroize::Zeroizing;
+
+use super::pdf::{Font, HEIGHT, Page};
+
+const TITLE: &str = "torTalk recovery sheet";
+const ADVICE: [&str; 3] = [
+    "If your device is lost or your key is stolen, this code proves",
+    "to your contacts that you are you. Anyone who has it can take",
+    "your place, so keep it apart from the device.",
+];
+/// Numbered file names that are tried before giving up.
+const NAMES_MAX: usize = 100;
+
+/// The sheet as plain text.
+pub fn text(code: &str, address: &str) -> Zeroizing<String> {
+    let advice = ADVICE.join("\n");
+    Zeroizing::new(format!(
+        "{TITLE}\n\nRecovery code:\n{code}\n\nAddress:\n{address}\n\n{advice}\n"
+    ))
+}
+
+/// The sheet as a PDF file.
+pub fn pdf(code: &str, address: &str) -> Vec<u8> {
+    let mut page = Page::default();
+    page.text(Font::Bold, 24, 56, HEIGHT - 90, TITLE);
+    for (line, row) in text(code, address).lines().skip(1).zip(0..) {
+        page.text(Font::Mono, 11, 56, HEIGHT - 110 - 18 * row, line);
+    }
+    page.finish()
+}
+
+/// Writes `text` to a file that only its owner can read, replacing an existing one.
+///
+/// # Errors
+/// When the file cannot be written.
+pub fn save(text: &str, path: &Path) -> io::Result<()> {
+    write(text, path, OpenOptions::new().create(true).truncate(true))
+}
+
+/// Like [`save`], under the first unused name in `folder`: an older sheet may still be the valid
+/// one.
+///
+/// # Errors
+/// When the file cannot be written.
+pub fn save_new(text: &str, folder: &Path, stem: &str) -> io::Result<PathBuf> {
+    for number in 1..=NAMES_MAX {
+        let suffix = if number == 1 { String::new() } else { format!(" {number}") };
+        let path = folder.join(format!("{stem}{suffix}.txt"));
+        match write(text, &path, OpenOptions::new().create_new(true)) {
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
+            result => return result.map(|()| path),
+        }
+    }
+    Err(io::ErrorKind::AlreadyExists.into())
+}
+
+/// A private folder for the page while it is printed, in memory where the session has such a place.
+///
+/// # Errors
+/// When the folder cannot be created.
+pub fn print_folder() -> io::Result<TempDir> {
+    let parent = std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from).filter(|dir| dir.is_dir());
+    let mut builder = tempfile::Builder::new();
+    builder.prefix("tortalk-").permissions(std::fs::Permissions::from_mode(0o700));
+    builder.tempdir_in(parent.unwrap_or_else(std::env::temp_dir))
+}
+
+fn write(text: &str, path: &Path, options: &mut OpenOptions) -> io::Result<()> {
+    let mut file = options.write(true).mode(0o600).open(path)?;
+    file.write_all(text.as_bytes())?;
+    file.sync_all()
+}

@@ -1,0 +1,79 @@
+//! A contact's presence, and what happens to messages while the contact is offline.
+
+use eframe::egui::Color32;
+use tortalk_client::words::safety::Stand;
+use tortalk_node::control::protocol::{ContactRelay, RelayState, Unreached};
+
+use super::{Scene, relay_status};
+use crate::look::theme::Tokens;
+use crate::say;
+use crate::state::Person;
+
+/// The text id and colour of the status line under a contact's name.
+pub(super) fn line(t: &Tokens, scene: Scene<'_>, person: &Person) -> (&'static str, Color32) {
+    let relays = scene.state.relays_of(&person.id);
+    if person.is_blocked() {
+        ("talk-blocked", t.bad)
+    } else if scene.state.claimed.contains(&person.id) {
+        ("talk-claimed", t.bad)
+    } else if person.moved {
+        ("talk-moved", t.warn)
+    } else if !person.has_card {
+        ("talk-not-accepted", t.soft)
+    } else if person.here {
+        ("talk-here", t.good)
+    } else if is_waiting_for_tor(scene) {
+        // req: TOR-53
+        ("talk-away-no-tor", t.warn)
+    } else if person.relays == 0 {
+        ("talk-away-friends", t.soft)
+    } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {
+        ("talk-away-relay", t.soft)
+    } else if failed_relay(relays).is_some() {
+        ("talk-away-relay-failed", t.warn)
+    } else {
+        ("talk-away-relay-untried", t.soft)
+    }
+}
+
+/// Explains why none of an offline contact's relays takes messages, and what would help.
+pub(super) fn why_waiting(scene: Scene<'_>, person: &Person) -> Option<String> {
+    if person.here || person.is_blocked() || is_waiting_for_tor(scene) {
+        return None;
+    }
+    let relay = failed_relay(scene.state.relays_of(&person.id))?;
+    let (name, address) = (scene.state.short_name(person), &relay.address);
+    // A card names no scheme, so an `http://` relay shows as one that does not speak TLS.
+    Some(if relay.reason == Some(Unreached::NoTls) {
+        let why = say!(scene.words, "talk-relay-plain", name = name, address = address);
+        let remedy = if scene.state.safety.on {
+            say!(scene.words, "talk-relay-plain-ask", name = name)
+        } else {
+            let url = format!("http://{address}");
+            say!(scene.words, "talk-relay-plain-allow", name = name, url = &url)
+        };
+        format!("{why} {remedy}")
+    } else {
+        let why = describe(scene, relay);
+        let why = why.trim_end_matches(['.', '。', '။']);
+        say!(scene.words, "talk-relay-failed", name = name, address = address, why = why)
+    })
+}
+
+/// The state of one of a contact's relays, in words.
+pub(super) fn describe(scene: Scene<'_>, relay: &ContactRelay) -> String {
+    match relay.state {
+        Some(state) => relay_status::describe(scene, Some((state, relay.reason))).0,
+        None => scene.words.say("contact-relay-untried").into_owned(),
+    }
+}
+
+fn is_waiting_for_tor(scene: Scene<'_>) -> bool {
+    matches!(scene.state.stand(), Stand::GettingReady { .. } | Stand::CutOff(_))
+}
+
+/// The first relay, if the last attempt failed for all of them.
+fn failed_relay(relays: &[ContactRelay]) -> Option<&ContactRelay> {
+    let failed = |relay: &ContactRelay| relay.state.is_some_and(|state| state != RelayState::Up);
+    relays.first().filter(|_| relays.iter().all(failed))
+}

@@ -1,0 +1,54 @@
+//! The connection state of a relay, as text and icon.
+
+use tortalk_node::control::protocol::{RelayState, Unreached};
+
+use super::Scene;
+use crate::look::icons::Icon;
+
+/// Describes a relay's state and the reason for it. `None` is a relay that is not known yet.
+pub(super) fn describe(
+    scene: Scene<'_>,
+    status: Option<(RelayState, Option<Unreached>)>,
+) -> (String, Icon) {
+    let safety = scene.state.safety.on;
+    let (id, glyph) = match status {
+        Some((RelayState::Up, _)) => ("up", Icon::Check),
+        Some((RelayState::NoTor, _)) => ("no-tor", Icon::CloudOff),
+        Some((state @ (RelayState::NotPrivate | RelayState::Safety), reason)) => {
+            (not_private(state, reason), Icon::TriangleAlert)
+        }
+        // Since then Safety was switched on, and Tor is used.
+        Some((_, Some(Unreached::NotDialled))) if safety => ("connecting", Icon::Cloud),
+        Some((_, Some(Unreached::NotDialled))) => ("not-dialled", Icon::CloudOff),
+        None | Some((RelayState::Connecting, _)) => ("connecting", Icon::Cloud),
+        Some((RelayState::Unreachable, reason)) => match reason {
+            Some(Unreached::Refused) => ("refused", Icon::CloudOff),
+            Some(Unreached::TimedOut) => ("silent", Icon::CloudOff),
+            Some(Unreached::NoRoute) => ("no-way", Icon::CloudOff),
+            Some(Unreached::NoAddress) => ("no-address", Icon::CloudOff),
+            _ => ("unreachable", Icon::CloudOff),
+        },
+        Some((RelayState::OtherKey, _)) => ("other-key", Icon::TriangleAlert),
+        Some((RelayState::NotARelay, _)) => ("no-relay", Icon::TriangleAlert),
+        Some((RelayState::Full, _)) => ("full", Icon::TriangleAlert),
+        Some(_) => ("unreachable", Icon::CloudOff),
+    };
+    (scene.words.say(&format!("settings-relay-{id}")).into_owned(), glyph)
+}
+
+/// Why nothing is sent to a relay on whose way others could listen.
+const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static str {
+    match reason {
+        Some(Unreached::Clock) => "clock",
+        Some(Unreached::Expired) => "expired",
+        Some(Unreached::NotYetValid) => "not-yet-valid",
+        Some(Unreached::OtherName) => "other-name",
+        Some(Unreached::UnknownIssuer) => "unknown-issuer",
+        Some(Unreached::NoTls) => "no-tls",
+        Some(Unreached::OtherTls) => "other-tls",
+        Some(Unreached::InTheClear) => "in-the-clear",
+        Some(Unreached::NoAuthorities) => "no-authorities",
+        _ if matches!(state, RelayState::Safety) => "safety",
+        _ => "not-private",
+    }
+}

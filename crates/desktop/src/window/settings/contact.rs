@@ -1,0 +1,79 @@
+//! The contact page: who a contact is, how messages reach them, and what can be changed.
+
+use eframe::egui::{Sense, Ui, vec2};
+
+use super::{Desk, page};
+use crate::look::Side;
+use crate::look::theme::{self, Type};
+use crate::look::widgets::{self, Anchor, Face, group, on_off, row, row_button};
+use crate::say;
+use crate::state::{Action, Dialog, Page, Person};
+use crate::window::{Scene, people, presence};
+use crate::words::when;
+
+pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
+    let scene = desk.scene;
+    let say = |id| scene.words.say(id);
+    let who = || person.id.clone();
+    page::notice(ui, desk);
+    let mut button = |ui: &mut Ui, name: &str, means: &str, action| {
+        desk.out.extend(row_button(ui, name, means).clicked().then_some(action));
+    };
+    group(ui, "", |ui| {
+        heading(ui, scene, person);
+        button(ui, &say("contact-open-chat"), "", Action::Go(Page::Chat(who())));
+        button(
+            ui,
+            &say("talk-rename"),
+            &say("people-rename-text"),
+            Action::Ask(Dialog::Rename(who())),
+        );
+        let verified = say(if person.verified { "contact-verified" } else { "contact-unverified" });
+        button(ui, &say("contact-safety-number"), &verified, Action::Ask(Dialog::Verify(who())));
+    });
+    let mut muted = scene.state.notes.is_muted(&person.id);
+    let mut toggled = false;
+    group(ui, "", |ui| toggled = on_off(ui, &say("contact-mute"), "", &mut muted));
+    let relays = scene.state.relays_of(&person.id);
+    // A node of an earlier release gives only their number.
+    if relays.len() == person.relays {
+        group(ui, &say("settings-relays"), |ui| {
+            for relay in relays {
+                row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
+            }
+            if relays.is_empty() {
+                row(ui, &say("contact-no-relay"), &say("contact-no-relay-means"), 0.0);
+            }
+        });
+    }
+    group(ui, "", |ui| {
+        let digits = say!(scene.words, "people-digits", digits = &people::digits(&person.id));
+        let date = when::day(scene.words, person.added_at, scene.now);
+        row(ui, &digits, &say!(scene.words, "contact-added", date = &date), 0.0);
+        if person.is_blocked() {
+            button(ui, &say("talk-unblock"), "", Action::Unblock(who()));
+        } else {
+            button(ui, &say("side-block"), "", Action::Ask(Dialog::Block(who())));
+        }
+        button(ui, &say("talk-remove"), "", Action::Ask(Dialog::Remove(who())));
+    });
+    if toggled {
+        desk.out.push(Action::Mute(who(), muted));
+    }
+}
+
+/// The avatar, the name and the presence line.
+fn heading(ui: &mut Ui, scene: Scene<'_>, person: &Person) {
+    let (t, side) = (theme::of(ui), Side::of(ui));
+    let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 96.0), Sense::hover());
+    let face = Face { key: person.id.as_str().as_bytes(), name: &person.name };
+    widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
+    let (status, ink) = presence::line(t, scene, person);
+    let status = scene.words.say(status);
+    for (y, ty, ink, text) in
+        [(36.0, Type::Title, t.text, &*person.name), (62.0, Type::Small, ink, &*status)]
+    {
+        let room = rect.width() - 112.0;
+        widgets::words(ui, side.at(rect, 96.0, y), Anchor::Start, ty, ink, text, room);
+    }
+}

@@ -1,0 +1,83 @@
+//! The clipboard, the primary selection and links, checked from the other side.
+
+use crate::harness::{Button, Desktop, Selection, wait_eq, wait_for};
+
+const COMPOSER: &str = "Write to Bob";
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_invite_is_exchanged_as_text() {
+    let desktop = Desktop::new();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    app.key("ctrl+n");
+    app.wait_for("Show your QR code larger");
+    app.click("Copy invite");
+    let copied = || Some(desktop.selection(Selection::Clipboard));
+    let invite = wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));
+
+    // The menu of a field in a dialog: Esc closes only the menu.
+    app.click_with(Button::Right, "Their invite");
+    app.wait_for("Select all");
+    app.key("Escape");
+    app.wait_for_absence("Select all");
+    app.click_with(Button::Right, "Their invite");
+    app.click("Paste");
+    app.wait_for_value("Their invite", &invite);
+    app.wait_for("This is your own invite");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_context_menu_and_the_middle_button_edit_text() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    let choose = |entry| {
+        app.click_with(Button::Right, COMPOSER);
+        app.click(entry);
+        app.wait_for_absence("Select all");
+    };
+    app.type_text("first");
+    choose("Select all");
+    choose("Copy");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "first");
+    app.type_text("second");
+    app.wait_for_value(COMPOSER, "second");
+    choose("Select all");
+    choose("Cut");
+    app.wait_for_value(COMPOSER, "");
+    wait_eq(|| desktop.selection(Selection::Clipboard), "second");
+
+    desktop.set_selection(Selection::Clipboard, "a\r\nb\r");
+    choose("Paste");
+    app.wait_for_value(COMPOSER, "a\nb\n");
+    app.key("ctrl+a BackSpace");
+    app.wait_for_value(COMPOSER, "");
+    desktop.set_selection(Selection::Primary, "c\r\nd");
+    app.click_with(Button::Middle, COMPOSER);
+    app.wait_for_value(COMPOSER, "c\nd");
+    app.key("Return");
+    bob.wait_for_message("c\nd");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_www_link_opens_in_the_browser_unless_cancelled() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    bob.send("www.example.org/map?x=1");
+    for button in ["Cancel", "Open in the browser"] {
+        let bubble = app.bounds("Bob: www.example.org");
+        app.click_at(Button::Left, (bubble.x + 40, bubble.center().1));
+        app.wait_for("It leads to www.example.org");
+        app.click(button);
+        app.wait_for_absence("It leads to");
+    }
+    wait_eq(|| desktop.opened(), ["https://www.example.org/map?x=1"]);
+}

@@ -1,0 +1,90 @@
+//! The passphrase, locking and the recovery sheet.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+
+use tortalk_client::profiles;
+use tortalk_node::control::protocol::Request;
+use tortalk_node::recovery::Code;
+
+use crate::harness::{Desktop, Selection, wait_eq, wait_for, wait_until};
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.type_text("half a thought");
+    app.click("Settings");
+    app.wait_for("Not set: anyone with this computer can read your chats.");
+    assert!(!app.shows("Lock now"));
+    app.click("Set…");
+    app.wait_for_focus("New passphrase");
+    app.type_text("tin kettle moon\ttin kettle moon\n");
+    app.wait_for("Set: your chats are protected");
+    app.wait_for_absence("New passphrase");
+
+    app.click("Change…");
+    app.wait_for_focus("The passphrase that holds now");
+    // Past the other two fields to "Show"; the disabled button is skipped.
+    app.key("Tab Tab Tab Return");
+    app.wait_for("Hide");
+    app.click("New passphrase");
+    app.key("ctrl+z ctrl+z");
+    app.type_text("x");
+    app.wait_for_value("New passphrase", "x");
+
+    app.click("Lock now");
+    app.wait_for_focus("Passphrase");
+    assert!(!app.shows("Bob"));
+    wait_until("the node to stop", || alice.try_ask(Request::Status).is_none());
+    // A password manager may copy the line break too.
+    desktop.set_selection(Selection::Clipboard, "tin kettle moon\r\n");
+    app.key("ctrl+v Return");
+    app.wait_for("Draft: half a thought");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
+    app.click("Settings");
+    app.click("Make one");
+    app.wait_for("Nothing changes until you confirm.");
+    assert_eq!(alice.status().recovery, Some(false));
+    app.click("Cancel");
+    app.wait_for_absence("Your recovery sheet");
+    assert_eq!(alice.status().recovery, Some(false));
+
+    app.click("Make one");
+    app.click("Copy");
+    let copied = || Some(desktop.selection(Selection::Clipboard));
+    let sheet = wait_for("the sheet", || copied().filter(|text| text.contains("Recovery code:")));
+    let code = sheet.lines().skip_while(|line| *line != "Recovery code:").nth(1).expect("a code");
+    assert!(app.shows(code));
+
+    app.click("Save");
+    app.wait_for("Saved to");
+    let file = desktop.home().join("torTalk recovery sheet.txt");
+    assert_eq!(fs::read_to_string(&file).expect("it was saved"), sheet);
+    assert_eq!(fs::metadata(&file).expect("it exists").permissions().mode() & 0o777, 0o600);
+
+    app.click("Print");
+    let page = wait_for("the PDF viewer", || desktop.opened().pop());
+    let printed = desktop.run("pdftotext", &[&page, "-"]).expect("a valid PDF");
+    assert!(printed.contains(code), "{printed}");
+
+    app.click("I have stored it safely");
+    app.wait_for("You have one.");
+    wait_eq(|| Path::new(&page).exists(), false);
+    app.quit();
+    let profile = profiles::open(alice.dir(), profiles::given(None)).expect("the profile opens");
+    assert!(profile.is_own_code(&Code::parse(code).expect("a valid code")));
+}

@@ -1,0 +1,104 @@
+//! Typed text reaches the right conversation, in the right order, at a bounded cost.
+
+use crate::harness::{Desktop, Selection, wait_eq};
+
+#[test]
+#[ignore = "slow: real windows"]
+fn undo_does_not_cross_between_contacts_with_one_first_name() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (weber, schmidt) = (alice.add_contact("Anna Weber"), alice.add_contact("Anna Schmidt"));
+    let app = desktop.launch(&alice);
+    app.click("Anna Weber");
+    app.wait_for_focus("Write to Anna Weber");
+    app.type_text("private");
+    app.wait_for_value("Write to Anna Weber", "private");
+    app.click("Anna Schmidt");
+    app.wait_for_focus("Write to Anna Schmidt");
+    app.key("ctrl+z ctrl+z");
+    app.type_text("hello\n");
+    wait_eq(|| schmidt.received(), ["hello"]);
+    assert!(weber.received().is_empty());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_backlog_of_input_is_applied_in_order() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (carol, bob) = (alice.add_contact("Carol"), alice.add_contact("Bob"));
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.while_stopped(|| {
+        app.type_text("yes\nno\n");
+        app.key("alt+Down");
+        app.type_text("for Carol\n");
+    });
+    wait_eq(|| bob.received(), ["yes", "no"]);
+    wait_eq(|| carol.received(), ["for Carol"]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_megabyte_paste_is_refused_and_the_draft_is_kept() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.type_text("keep");
+    app.wait_for_value("Write to Bob", "keep");
+    let before = app.peak_memory_mib();
+    desktop.set_selection(Selection::Clipboard, &"lorem ipsum ".repeat(90_000));
+    app.key("ctrl+v");
+    app.wait_for("Nothing was inserted");
+    app.type_text(" this\n");
+    wait_eq(|| bob.received(), ["keep this"]);
+    let growth = app.peak_memory_mib() - before;
+    assert!(growth < 100, "the paste cost {growth} MiB");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_emoji_is_found_by_name_and_inserted_at_the_caret() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Write to Bob");
+    app.type_text("ab");
+    app.key("Left ctrl+e");
+    app.wait_for_focus("Search emoji");
+    app.type_text("thumbs up\n");
+    app.wait_for_value("Write to Bob", "a👍b");
+    app.click("Emoji");
+    app.click("Food and drink");
+    app.click("grapes");
+    app.wait_for_focus("Write to Bob");
+    app.type_text("!\n");
+    wait_eq(|| bob.received(), ["a👍🍇!b"]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_contact_page_renames_with_the_old_name_selected() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.click("Contact details");
+    app.wait_for("Safety number. Not verified");
+    app.click("Rename");
+    app.click("Cancel");
+    app.wait_for_absence("What do you call");
+    app.click("Rename");
+    app.wait_for_focus("Name");
+    app.type_text("Robert\n");
+    app.wait_for_absence("What do you call");
+    app.click("Open chat");
+    app.wait_for("Write to Robert");
+}

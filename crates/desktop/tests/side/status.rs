@@ -1,0 +1,55 @@
+//! Status lines claim no more than is true.
+
+use serde_json::json;
+use tortalk_desktop::state::{Action, News, Page, Why};
+use tortalk_node::control::protocol::{ContactLine, Response, Status};
+
+use crate::filled::{self, BOB, contact, filled, id, put_contacts, put_status};
+use crate::view::{Window, open, says};
+
+fn chat_with_relay(relay: serde_json::Value) -> Window {
+    let mut state = filled();
+    put_contacts(&mut state, vec![ContactLine { relays: 1, ..contact(BOB, "Bob") }]);
+    state.act(Action::Go(Page::Chat(id(BOB))));
+    let relays = vec![serde_json::from_value(relay).expect("a relay line")];
+    state.hear(News::Answer(Why::ContactRelays(id(BOB)), Ok(Response::ContactRelays { relays })));
+    open(state)
+}
+
+#[test]
+fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
+    const KEEPS: &str = "the relay keeps your messages";
+    let address = "relay.example:8443";
+    assert!(says(&chat_with_relay(json!({ "address": address, "state": "up" })), KEEPS));
+    assert!(!says(&chat_with_relay(json!({ "address": address })), KEEPS));
+
+    let plain = json!({ "address": address, "state": "not_private", "reason": "no_tls" });
+    let window = chat_with_relay(plain);
+    assert!(!says(&window, KEEPS) && says(&window, "is not encrypted, so it is not used"));
+    assert!(says(&window, "add http://relay.example:8443 under Relays"));
+
+    let down = json!({ "address": address, "state": "unreachable", "reason": "timed_out" });
+    assert!(says(&chat_with_relay(down), "cannot be used. No answer."));
+}
+
+#[test]
+fn safety_off_mentions_relays_only_when_one_is_used() {
+    assert!(says(&open(filled()), "Off · relays see your IP address"));
+    let mut state = filled();
+    put_contacts(&mut state, Vec::new());
+    put_status(&mut state, Status { relays: Vec::new(), ..filled::status() });
+    let mut window = open(state);
+    crate::view::click(&mut window, "Safety: Off · Tor is not used");
+    assert!(says(&window, "through Tor, which hides your IP address"));
+}
+
+#[test]
+fn a_key_change_shows_its_progress_until_it_is_done() {
+    let mut window = open(filled());
+    window.state_mut().state.hear(News::KeyChange(40));
+    window.run();
+    assert!(says(&window, "with a new key: 40 %"));
+    window.state_mut().state.hear(News::Done(tortalk_desktop::state::About::Page));
+    window.run();
+    assert!(!says(&window, "with a new key"));
+}
