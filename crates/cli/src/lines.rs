@@ -35,8 +35,7 @@ pub(crate) fn message_lines(
     }
     let mark = match message.state.as_deref() {
         Some(state) => {
-            let name = words::first_name(&message.name);
-            let words = words::state_of(message, name);
+            let words = words::state_of(message, &message.name);
             Some((style_of(state), words.to_string()))
         }
         None => late(message).map(|words| (Style::Waiting, words)),

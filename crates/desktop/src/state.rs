@@ -43,7 +43,7 @@ pub use machine::{Camera, Dropped, Export, Holds, Machine, Picture, Scan};
 pub use news::{News, Refusal, Why};
 pub use notes::{Notes, Unsent};
 pub use person::{Near, Person, PersonId};
-pub use recovery::{Recover, Recovery, Sheet};
+pub use recovery::{Outcome, Recover, Recovery, Sheet};
 pub use thread::{End, Thread, Toward};
 
 /// Everything that the window knows.

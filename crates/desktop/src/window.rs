@@ -24,7 +24,7 @@ pub mod side;
 pub mod talk;
 
 #[cfg(test)]
-mod access;
+pub(crate) mod access;
 
 /// Below this width there is one column: the list or what was chosen in it.
 const ONE_COLUMN: f32 = 720.0;
@@ -131,6 +131,9 @@ fn show_profile(
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
     people::dropped(ui, scene, out);
+    if state.open_chat().is_none() || out.iter().any(|action| matches!(action, Action::Go(_))) {
+        memory.talk.focus_composer();
+    }
     back(ui, scene, memory, out);
     keep_size(ui, scene, out);
 }
@@ -172,8 +175,14 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     if pressed(Modifiers::COMMAND, Key::Comma) {
         out.push(Action::Go(Page::Settings));
     }
-    if scene.state.can_lock() && pressed(Modifiers::COMMAND, Key::L) {
-        out.push(Action::Lock);
+    if pressed(Modifiers::COMMAND, Key::L) {
+        if scene.state.can_lock() {
+            out.push(Action::Lock);
+        } else {
+            // Staying in the chat could send a passphrase that is typed next as a message.
+            settings::open_at(ui.ctx(), settings::Part::Passphrase);
+            out.extend([Action::Close, Action::Go(Page::Settings)]);
+        }
     }
     let chats = scene.state.chats();
     let chosen = chats.iter().position(|person| Some(&person.id) == scene.state.open_chat());

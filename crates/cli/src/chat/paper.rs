@@ -78,7 +78,7 @@ impl Paper {
     pub(super) fn further(&mut self, message: &MessageLine) -> Result<(), Failure> {
         let first = message.text.as_deref().and_then(|text| text.lines().next()).unwrap_or("");
         let first = text::cut(&text::one_line(first), AGAIN_COLUMNS);
-        let state = words::state_of(message, words::first_name(&message.name));
+        let state = words::state_of(message, &message.name);
         let appended = self.out.paint(Style::Faint, &format!("[{state}] {first}"));
         let lines = self.lines(message);
         match &mut self.screen {

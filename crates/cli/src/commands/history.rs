@@ -85,7 +85,7 @@ async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
 
 /// What has happened to a message, each with its time, and what comes next.
 fn step_lines(out: Output, message: &MessageLine, accepted: bool) -> Vec<String> {
-    let steps = words::steps(message, words::first_name(&message.name), accepted);
+    let steps = words::steps(message, &message.name, accepted);
     let line = |step: &words::Step<'_>| {
         let time = step.at.map(when::day_and_time).unwrap_or_default();
         let line = format!("{:18}{time:<16}  {}", "", step.said);

@@ -7,6 +7,7 @@ use serde_json::json;
 use tortalk_client::session::Reach;
 use tortalk_client::words;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Response};
+use tortalk_node::{RelayUrl, Scheme};
 
 use super::address;
 use crate::args::Relays;
@@ -82,7 +83,16 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
         let own = address::own(session, reach, STARTS_WITHIN).await?;
         Ok(if own.address.lacks.is_empty() { Found::Enough(own) } else { Found::Little(own) })
     });
-    let own = asked.await?;
+    let is_plain =
+        url.parse::<RelayUrl>().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_inside());
+    let own = asked.await.map_err(|failure| {
+        if failure.kind != "bad_setting" || !is_plain || insecure {
+            return failure;
+        }
+        // The node's message names a line of settings.toml that was never written.
+        let line = "this relay is not encrypted: use https://, or allow it with --insecure";
+        Failure { line: line.to_owned(), ..failure }
+    })?;
     own.warn();
     let out = context.out;
     if out.is_json() {

@@ -150,7 +150,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         }
         NodeEvent::Received { message } => format!("message from {}", name(&message.name)),
         NodeEvent::State { identity, name: to, state, peers, .. } => {
-            let said = words::state(state, *peers, carriers, words::first_name(to), identity);
+            let said = words::state(state, *peers, carriers, to, identity);
             // Its device says within a moment whether it could be opened.
             if matches!(said, words::Sentence::Reached(_)) {
                 return None;

@@ -108,7 +108,7 @@ impl Sent {
     /// Where it is, for people: with the names of those who have it.
     async fn said(&mut self, session: &Session) -> Result<String, Failure> {
         let message = self.look(session).await?;
-        let name = words::first_name(&message.name);
+        let name = &message.name;
         let said = words::state_of(&message, name).to_string();
         if self.state != "waiting for key" {
             return Ok(said);

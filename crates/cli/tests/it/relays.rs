@@ -213,6 +213,8 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
     alice.run(&["relays", "remove", &relay.url()]).ok();
     assert_eq!(alice.json(&["relays"]), [] as [Value; 0]);
     assert_ne!(alice.run(&["relays", "add", "relay"]).code, Some(0));
+    let plain = alice.run(&["relays", "add", "http://relay.example:8443"]);
+    assert!(plain.stderr.contains("--insecure"), "{}", plain.stderr);
     assert_eq!(node.stop(), Some(0));
 }
 

@@ -102,3 +102,5 @@ side-elsewhere = Dein torTalk läuft auch auf einem anderen Computer. Jede Nachr
 side-elsewhere-before = Dein torTalk lief auf einem anderen Computer, oder eine ältere Kopie davon wurde zurückgelegt. Nutze es nur auf einem Computer: Jede Nachricht kommt nur auf einem an.
 side-drafts-unsaved = Deine Entwürfe sind zu lang zum Speichern und gehen beim Beenden verloren. Sende oder kürze einige.
 side-key-change = Deine Chats werden mit einem neuen Schlüssel verschlüsselt: { $percent } %
+side-key-replaced = Du hast einen neuen Schlüssel; Kontakte wechseln zu ihm, sobald sie erreicht werden. Setze jetzt ein neues Passwort, erstelle eine neue Sicherung und vernichte das alte Wiederherstellungsblatt.
+side-sheet-void = Das abgebrochene Wiederherstellungsblatt ist ungültig. Lösche oder vernichte deine Kopien davon.

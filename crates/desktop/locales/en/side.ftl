@@ -124,3 +124,5 @@ side-elsewhere = Your torTalk is in use on another computer, too. Each message r
 side-elsewhere-before = Your torTalk was in use on another computer, or an older copy of it was put back. Use it on one computer only: each message reaches just one.
 side-drafts-unsaved = Your drafts are too long to be saved and will be lost when you quit. Send or shorten some of them.
 side-key-change = Encrypting your chats with a new key: { $percent } %
+side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.
+side-sheet-void = The recovery sheet that you cancelled is not valid. Delete or destroy the copies that you made.

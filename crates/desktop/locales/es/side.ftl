@@ -102,3 +102,5 @@ side-elsewhere = Tu torTalk también está en uso en otro equipo. Cada mensaje l
 side-elsewhere-before = Tu torTalk se usó en otro equipo, o se restauró una copia antigua. Úsalo en un solo equipo: cada mensaje llega solo a uno.
 side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se perderán al salir. Envía o acorta algunos.
 side-key-change = Cifrando tus chats con una clave nueva: { $percent } %
+side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto se les localice. Ahora define una contraseña nueva, haz otra copia de seguridad y destruye la hoja de recuperación antigua.
+side-sheet-void = La hoja de recuperación que cancelaste no es válida. Borra o destruye las copias que hiciste.

@@ -99,3 +99,5 @@ side-elsewhere = 你的 torTalk 也在另一台电脑上开着。每条消息只
 side-elsewhere-before = 你的 torTalk 在另一台电脑上用过，或者恢复了较旧的副本。请只在一台电脑上使用：每条消息只会到一台。
 side-drafts-unsaved = 草稿太长，无法保存，退出后会丢失。请发送或缩短其中一些。
 side-key-change = 正在用新密钥加密你的聊天：{ $percent } %
+side-key-replaced = 你已有新密钥；联系人连上后会改用它。现在请设置新密码、重新备份，并销毁旧的恢复单。
+side-sheet-void = 你取消的恢复单无效。请删除或销毁已制作的副本。

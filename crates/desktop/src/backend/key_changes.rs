@@ -1,6 +1,6 @@
 //! Changes of the passphrase and the recovery code, for which the node is closed and reopened.
 
-use tortalk_client::profiles::{self, KeyChangeProgress};
+use tortalk_client::profiles::{self, KeyChangeProgress, OpenProfileError};
 use tortalk_node::control::protocol::{Request, Response};
 use tortalk_node::invite::Invite;
 use tortalk_node::profile::PassphraseError;
@@ -16,7 +16,13 @@ impl Desk {
         let progress = key_change_progress(self.tell.clone());
         let changed = self.alone(move || {
             let profile = profiles::open(&dir, profiles::given(old));
-            let profile = profile.map_err(|error| error.to_string())?;
+            let profile = profile.map_err(|error| match error {
+                OpenProfileError::WrongPassphrase { .. }
+                | OpenProfileError::NeedsPassphrase { .. } => {
+                    "The current passphrase is wrong.".to_owned()
+                }
+                error => error.to_string(),
+            })?;
             match profiles::change_passphrase(profile, now.as_ref(), progress) {
                 Ok(()) => Ok(Ok(())),
                 // The new passphrase applies in spite of this error.

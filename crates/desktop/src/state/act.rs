@@ -128,6 +128,8 @@ pub enum Action {
     Recover(Recover),
     /// Confirm that the new recovery sheet is stored safely.
     ConfirmSheet,
+    /// Dismiss the result of a recovery operation.
+    DismissOutcome,
     /// Close the profile until the passphrase is entered again.
     Lock,
     /// An emoji was picked.
@@ -179,6 +181,10 @@ impl State {
                 self.number = None;
                 self.drop_notice(&About::Dialog);
                 self.scan_done()
+            }
+            Action::DismissOutcome => {
+                self.recovery.outcome = None;
+                Vec::new()
             }
             Action::Understood => {
                 self.notice = None;

@@ -9,8 +9,8 @@ use tortalk_node::control::protocol::{
 
 use super::act::set;
 use super::{
-    About, Action, Camera, Dialog, Findings, Machine, Near, News, Notes, Notice, Order, Page,
-    Person, PersonId, Refusal, Remark, Stage, State, Tone, Unsent, Why,
+    About, Action, Camera, Dialog, Findings, Machine, Near, News, Notes, Notice, Order, Outcome,
+    Page, Person, PersonId, Refusal, Remark, Stage, State, Tone, Unsent, Why,
 };
 
 impl State {
@@ -108,6 +108,9 @@ impl State {
             News::Done(about) => {
                 self.drop_notice(&about);
                 if about == About::Page {
+                    if self.recovery.replaces_key {
+                        self.recovery.outcome = Some(Outcome::KeyReplaced);
+                    }
                     self.end_profile_change();
                 }
                 if about == About::Dialog {
@@ -121,7 +124,7 @@ impl State {
     /// A change of the passphrase, or a recovery operation, has ended.
     const fn end_profile_change(&mut self) {
         self.passphrase.is_changing = false;
-        self.recovery.busy = false;
+        (self.recovery.busy, self.recovery.replaces_key) = (false, false);
         self.key_change = None;
     }
 
@@ -129,7 +132,10 @@ impl State {
         match line.event {
             NodeEvent::Received { message } => self.received(*message),
             NodeEvent::State { message_id, identity, state, peers, .. } => {
-                self.state_changed(&PersonId::new(&identity), &message_id, &state, peers)
+                let who = PersonId::new(&identity);
+                let mut orders = self.fetch_if_unknown(&who, &message_id);
+                orders.extend(self.state_changed(&who, &message_id, &state, peers));
+                orders
             }
             NodeEvent::PeerUp { identity, contact } => {
                 let mut orders = self.here(&PersonId::new(&identity), contact.is_some(), true);
@@ -155,6 +161,9 @@ impl State {
                 let who = PersonId::new(&request.identity);
                 self.requests.retain(|other| other.identity != request.identity);
                 self.requests.push(request);
+                if self.page == Page::Hello(who.clone()) {
+                    self.page = Page::Request(who.clone());
+                }
                 vec![Order::Notify { who, name: String::new(), text: String::new() }]
             }
             NodeEvent::Contact { contact } => {
@@ -221,7 +230,8 @@ impl State {
         let who = PersonId::new(&message.identity);
         let text = message.text.clone().unwrap_or_default();
         let seen = self.looking && self.open_chat() == Some(&who);
-        let mut orders = Vec::new();
+        // A request can arrive together with its contact line, which counts it as unread already.
+        let mut orders = if message.request { self.ask_person(&who) } else { Vec::new() };
         match self.people.get_mut(&who) {
             Some(person) => {
                 person.unread += u64::from(message.read == Some(false));
@@ -235,6 +245,20 @@ impl State {
         }
         if self.threads.contains_key(&who) {
             orders.extend(self.follow(&who));
+        }
+        orders
+    }
+
+    /// Fetches an outgoing message that another client, or the node itself, has sent.
+    fn fetch_if_unknown(&mut self, who: &PersonId, id: &str) -> Vec<Order> {
+        let last = self.people.get(who).and_then(|person| person.last.as_ref());
+        let in_thread = self.threads.get_mut(who).map(|thread| thread.find_mut(id).is_some());
+        if in_thread.unwrap_or_else(|| last.is_some_and(|last| last.message_id == id)) {
+            return Vec::new();
+        }
+        let mut orders = self.ask_person(who);
+        if in_thread.is_some() {
+            orders.extend(self.follow(who));
         }
         orders
     }

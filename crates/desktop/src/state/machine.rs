@@ -121,6 +121,7 @@ impl State {
             Machine::Camera(on) => {
                 self.scan.camera = if *on { Camera::On(None) } else { Camera::Off };
             }
+            Machine::ExportSheet(..) => self.recovery.is_exported = true,
             Machine::Prefs(prefs) => self.prefs = (**prefs).clone(),
             _ => {}
         }

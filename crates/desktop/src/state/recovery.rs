@@ -9,6 +9,21 @@ pub struct Recovery {
     pub busy: bool,
     /// The new sheet, until the user confirms or cancels it.
     pub sheet: Option<Sheet>,
+    /// The result to report, until the user dismisses it.
+    pub outcome: Option<Outcome>,
+    /// The sheet on screen was printed, saved or copied.
+    pub(super) is_exported: bool,
+    /// The operation under way replaces a stolen key.
+    pub(super) replaces_key: bool,
+}
+
+/// A result of a recovery operation that the user has to act on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    /// The stolen key was replaced.
+    KeyReplaced,
+    /// A sheet was cancelled after copies of it were made.
+    SheetVoid,
 }
 
 /// A sheet that is shown once.
@@ -44,7 +59,8 @@ pub enum Recover {
 impl State {
     pub(super) fn recover(&mut self, what: Recover) -> Vec<Order> {
         self.drop_notice(&About::Page);
-        self.recovery.busy = true;
+        let replaces_key = matches!(what, Recover::Stolen { .. });
+        self.recovery = Recovery { busy: true, replaces_key, ..Recovery::default() };
         self.after_saving_notes(Order::Recover(what))
     }
 
@@ -58,6 +74,10 @@ impl State {
     pub(super) fn settle_sheet(&mut self, confirmed: bool) -> Vec<Order> {
         self.drop_notice(&About::Dialog);
         (self.recovery.sheet, self.dialog) = (None, None);
+        if !confirmed {
+            self.recovery.replaces_key = false;
+            self.recovery.outcome = self.recovery.is_exported.then_some(Outcome::SheetVoid);
+        }
         let mut orders = self.after_saving_notes(Order::SettleSheet { confirmed });
         orders.push(Order::Machine(Machine::DiscardSheet));
         orders

@@ -421,6 +421,16 @@ fn a_passphrase_is_set_when_the_backend_says_so() {
 }
 
 #[test]
+fn the_page_of_somebody_nearby_becomes_their_request() {
+    let mut state = open();
+    let request = crate::window::access::asking("Dana");
+    let who = PersonId::new(&request.identity);
+    state.act(Action::Go(Page::Hello(who.clone())));
+    state.hear(News::Event(EventLine { at: 0, event: NodeEvent::ContactRequest { request } }));
+    assert_eq!(state.page, Page::Request(who));
+}
+
+#[test]
 fn sending_an_old_message_again_keeps_the_draft() {
     let mut state = open();
     state.act(Action::Draft(bob(), "half a thought".into()));

@@ -118,7 +118,7 @@ fn message(row: u64, direction: &str, text: &str) -> MessageLine {
 }
 
 /// Who asks, with this name.
-pub(super) fn asking(name: &str) -> RequestedLine {
+pub(crate) fn asking(name: &str) -> RequestedLine {
     RequestedLine {
         identity: STRANGER.into(),
         own_name: name.into(),

@@ -63,7 +63,11 @@ pub(super) fn why_waiting(scene: Scene<'_>, person: &Person) -> Option<String> {
 /// The state of one of a contact's relays, in words.
 pub(super) fn describe(scene: Scene<'_>, relay: &ContactRelay) -> String {
     match relay.state {
-        Some(state) => relay_status::describe(scene, Some((state, relay.reason))).0,
+        Some(state) => {
+            // The advice for this reason is about an address that the user has typed.
+            let reason = relay.reason.filter(|reason| *reason != Unreached::NoTls);
+            relay_status::describe(scene, Some((state, reason))).0
+        }
         None => scene.words.say("contact-relay-untried").into_owned(),
     }
 }

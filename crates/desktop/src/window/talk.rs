@@ -44,6 +44,13 @@ pub struct Memory {
     compose: compose::Memory,
 }
 
+impl Memory {
+    /// Gives the composer the keyboard focus when it is next shown.
+    pub const fn focus_composer(&mut self) {
+        self.compose.focus = true;
+    }
+}
+
 /// A conversation that is open, and what is known of it.
 #[derive(Clone, Copy)]
 struct Talk<'a> {

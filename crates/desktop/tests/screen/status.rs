@@ -32,6 +32,20 @@ fn status_text_follows_a_request_from_sending_to_removal() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn a_message_sent_by_another_client_appears() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for("Write the first word");
+    alice.ask(Request::Send { to: "Bob".into(), text: "from a script".into() });
+    app.wait_for("You: from a script");
+    app.wait_for("Bob, from a script");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn the_clock_follows_lc_time_and_the_setting() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");

@@ -1,11 +1,12 @@
 //! Status lines claim no more than is true.
 
+use eframe::egui::{Key, Modifiers};
 use serde_json::json;
-use tortalk_desktop::state::{Action, News, Page, Why};
+use tortalk_desktop::state::{About, Action, News, Page, Recover, Secret, Sheet, Why};
 use tortalk_node::control::protocol::{ContactLine, Response, Status};
 
 use crate::filled::{self, BOB, contact, filled, id, put_contacts, put_status};
-use crate::view::{Window, open, says};
+use crate::view::{Window, click, open, says};
 
 fn chat_with_relay(relay: serde_json::Value) -> Window {
     let mut state = filled();
@@ -39,8 +40,39 @@ fn safety_off_mentions_relays_only_when_one_is_used() {
     put_contacts(&mut state, Vec::new());
     put_status(&mut state, Status { relays: Vec::new(), ..filled::status() });
     let mut window = open(state);
-    crate::view::click(&mut window, "Safety: Off · Tor is not used");
+    click(&mut window, "Safety: Off · Tor is not used");
     assert!(says(&window, "through Tor, which hides your IP address"));
+}
+
+#[test]
+fn the_end_of_a_recovery_operation_says_what_is_left_to_do() {
+    let sheet = Sheet { code: Secret::new("AAAA".into()), address: "mesh:abc".into() };
+    let stolen = Recover::Stolen { code: Secret::new("BBBB".into()), greeting: String::new() };
+    for (button, shown, hidden) in [
+        ("I have stored it safely", "You have a new key", "is not valid"),
+        ("Cancel", "is not valid", "You have a new key"),
+    ] {
+        let mut state = filled();
+        state.act(Action::Recover(stolen.clone()));
+        state.hear(News::Sheet(sheet.clone()));
+        let mut window = open(state);
+        click(&mut window, "Save");
+        click(&mut window, button);
+        window.state_mut().state.hear(News::Done(About::Page));
+        window.run();
+        assert!(says(&window, shown) && !says(&window, hidden), "{button}");
+    }
+}
+
+#[test]
+fn the_lock_shortcut_explains_why_it_cannot_lock() {
+    let mut state = filled();
+    (state.passphrase.is_set, state.node_is_shared) = (true, true);
+    state.act(Action::Go(Page::Chat(id(BOB))));
+    let mut window = open(state);
+    window.key_press_modifiers(Modifiers::COMMAND, Key::L);
+    window.run();
+    assert!(says(&window, "Quit it to change the passphrase or to lock torTalk"));
 }
 
 #[test]
@@ -49,7 +81,7 @@ fn a_key_change_shows_its_progress_until_it_is_done() {
     window.state_mut().state.hear(News::KeyChange(40));
     window.run();
     assert!(says(&window, "with a new key: 40 %"));
-    window.state_mut().state.hear(News::Done(tortalk_desktop::state::About::Page));
+    window.state_mut().state.hear(News::Done(About::Page));
     window.run();
     assert!(!says(&window, "with a new key"));
 }

@@ -7,7 +7,7 @@ use crate::look::Side;
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Anchor, Face, group, on_off, row, row_button};
 use crate::say;
-use crate::state::{Action, Dialog, Page, Person};
+use crate::state::{Action, Dialog, Page, Person, Remark};
 use crate::window::{Scene, people, presence};
 use crate::words::when;
 
@@ -31,6 +31,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
         let verified = say(if person.verified { "contact-verified" } else { "contact-unverified" });
         button(ui, &say("contact-safety-number"), &verified, Action::Ask(Dialog::Verify(who())));
     });
+    if let Some(Remark::OtherName(wanted)) = scene.state.remarks.get(&person.id) {
+        let text = say!(scene.words, "talk-other-name", wanted = wanted, name = &person.name);
+        widgets::label(ui, Type::Body, theme::of(ui).soft, &text);
+        ui.add_space(24.0);
+    }
     let mut muted = scene.state.notes.is_muted(&person.id);
     let mut toggled = false;
     group(ui, "", |ui| toggled = on_off(ui, &say("contact-mute"), "", &mut muted));

@@ -1,6 +1,6 @@
 //! Setting, changing and removing the passphrase.
 
-use eframe::egui::{Sense, Ui, vec2};
+use eframe::egui::{Align, Sense, Ui, vec2};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, inside};
@@ -101,6 +101,7 @@ fn fill_in(
         enter |= entered(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();
+            response.scroll_to_me(Some(Align::Center));
         }
         ui.add_space(8.0);
     };
@@ -130,7 +131,9 @@ fn fill_in(
         widgets::label(ui, Type::Small, ink, &say(id));
         ui.add_space(8.0);
     }
-    widgets::label(ui, Type::Small, t.soft, &say("settings-passphrase-lost"));
+    let risk =
+        if form.removes { "settings-passphrase-removing" } else { "settings-passphrase-lost" };
+    widgets::label(ui, Type::Small, t.soft, &say(risk));
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
     clicked || (enter && ready)
@@ -160,7 +163,7 @@ fn buttons(ui: &mut Ui, desk: &Desk<'_, '_>, form: &mut Form, set: bool, ready: 
         if set {
             let id = if form.removes { "cancel" } else { "settings-passphrase-remove-it" };
             if widgets::button(ui, Kind::Quiet, None, &say(id), None).clicked() {
-                form.removes = !form.removes;
+                (form.removes, form.begun) = (!form.removes, false);
             }
         }
     });

@@ -1,6 +1,6 @@
 //! For the day on which a computer is lost or stolen: the recovery code, and what to do then.
 
-use eframe::egui::Ui;
+use eframe::egui::{Align, Ui};
 use tortalk_node::invite::Invite;
 use tortalk_node::recovery::{Code, CodeError};
 use zeroize::Zeroizing;
@@ -131,6 +131,7 @@ fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
         enter |= entered(ui, &response);
         if std::mem::take(&mut fresh) {
             response.request_focus();
+            response.scroll_to_me(Some(Align::Center));
         }
         ui.add_space(8.0);
     };

@@ -8,7 +8,7 @@ use crate::look::Side;
 use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Type};
 use crate::look::widgets;
-use crate::state::{About, Action};
+use crate::state::{About, Action, Outcome};
 use crate::window::Scene;
 
 /// Paints what there is, and returns the rest of `all`.
@@ -35,16 +35,36 @@ pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) 
         );
         rest
     });
+    let all = scene.state.recovery.outcome.map_or(all, |outcome| {
+        let line = scene.words.say(match outcome {
+            Outcome::KeyReplaced => "side-key-replaced",
+            Outcome::SheetVoid => "side-sheet-void",
+        });
+        let bar = |ui: &mut Ui| closable_bar(ui, all, &line, scene, Action::DismissOutcome, out);
+        ui.push_id("outcome", bar).inner
+    });
     let notice = scene
         .state
         .notice
         .as_ref()
         .filter(|notice| matches!(notice.about, About::Store | About::App));
     let Some(notice) = notice else { return all };
-    let (bar, rest) = warning_bar(ui, all, &sentence(&notice.line));
+    closable_bar(ui, all, &sentence(&notice.line), scene, Action::Understood, out)
+}
+
+/// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.
+fn closable_bar(
+    ui: &mut Ui,
+    all: Rect,
+    line: &str,
+    scene: Scene<'_>,
+    on_close: Action,
+    out: &mut Vec<Action>,
+) -> Rect {
+    let (bar, rest) = warning_bar(ui, all, line);
     let close = Side::of(ui).at_end(bar, 28.0, 22.0);
     if widgets::icon_button(ui, close, Icon::X, &scene.words.say("close")).clicked() {
-        out.push(Action::Understood);
+        out.push(on_close);
     }
     rest
 }

@@ -84,10 +84,11 @@ pub(super) fn link(ui: &Ui, url: &str, scene: Scene<'_>, out: &mut Vec<Action>) 
         ui.add_space(12.0);
         label(ui, Type::Strong, t.text, &say!(say, "talk-link-host", host = host));
         ui.add_space(4.0);
-        label(ui, Type::Body, t.soft, url);
+        label(ui, Type::Body, t.soft, &links::abridged(url));
         ui.add_space(12.0);
         if links::is_doubtful(host) {
             label(ui, Type::Body, t.warn, &say.say("talk-link-doubt"));
+            label(ui, Type::Strong, t.warn, &links::abridged(&links::spelled_out(host)));
             ui.add_space(12.0);
         }
         label(ui, Type::Small, t.soft, &say.say("talk-link-open-net"));

@@ -16,6 +16,9 @@ pub(super) struct Link {
 /// The shortest part behind `mesh:` that is taken for an invite: no word is that long.
 const INVITE_CHARS_MIN: usize = 32;
 
+/// More would push the warning and the buttons out of the dialog. No host name is longer.
+const SHOWN_CHARS_MAX: usize = 256;
+
 /// The start of a web link without a scheme.
 const WWW: &str = "www.";
 
@@ -28,7 +31,10 @@ pub(super) fn find(text: &str) -> Vec<Link> {
         let web = finder.links(text).filter(|link| {
             ["http://", "https://", WWW].iter().any(|start| starts_with(link.as_str(), start))
         });
-        links.extend(web.map(|link| Link { range: link.start()..link.end(), invite: false }));
+        links.extend(web.map(|link| {
+            let len = link.as_str().find(is_invisible).unwrap_or(link.as_str().len());
+            Link { range: link.start()..link.start() + len, invite: false }
+        }));
     }
     let mut from = 0;
     while let Some(at) = find_ignoring_case(&text[from..], "mesh:") {
@@ -49,6 +55,15 @@ pub(super) fn find(text: &str) -> Vec<Link> {
 /// The URL that a web link opens: `www.` links get a scheme.
 pub(super) fn url(link: &str) -> String {
     if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
+}
+
+/// Whether a character is invisible or reorders text. A link ends at one, because it would not
+/// lead where it appears to.
+const fn is_invisible(c: char) -> bool {
+    matches!(
+        c,
+        '\u{00AD}' | '\u{061C}' | '\u{200B}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{2069}' | '\u{FEFF}'
+    )
 }
 
 fn starts_with(text: &str, prefix: &str) -> bool {
@@ -78,6 +93,20 @@ pub(super) fn is_doubtful(host: &str) -> bool {
     !host.is_ascii() || host.split('.').any(|part| part.to_ascii_lowercase().starts_with("xn--"))
 }
 
+/// A host with each non-ASCII letter replaced by its code point, so that look-alikes stand out.
+pub(super) fn spelled_out(host: &str) -> String {
+    let spell =
+        |c: char| if c.is_ascii() { c.to_string() } else { format!("[U+{:04X}]", u32::from(c)) };
+    host.chars().map(spell).collect()
+}
+
+/// The start of a text that may be too long for a dialog.
+pub(super) fn abridged(text: &str) -> String {
+    text.char_indices()
+        .nth(SHOWN_CHARS_MAX)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -103,6 +132,13 @@ mod tests {
         assert_eq!(found(text), [("www.example.org/a?b=c", false), ("WWW.example.net", false)]);
         assert_eq!(url("www.example.org/a"), "https://www.example.org/a");
         assert_eq!(url("http://www.example.org"), "http://www.example.org");
+    }
+
+    #[test]
+    fn a_link_is_shown_as_what_it_is() {
+        assert_eq!(found("https://example.org/\u{202E}gpj.exe"), [("https://example.org/", false)]);
+        assert_eq!(spelled_out("\u{430}pple.example"), "[U+0430]pple.example");
+        assert_eq!(abridged(&"ü".repeat(3000)).chars().count(), SHOWN_CHARS_MAX + 1);
     }
 
     #[test]
