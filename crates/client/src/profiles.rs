@@ -209,6 +209,7 @@ pub fn open(
 ///
 /// # Errors
 /// See [`PassphraseError`].
+#[expect(clippy::result_large_err, reason = "a released error type, returned once per key change")]
 pub fn change_passphrase(
     profile: Profile,
     new: Option<&Passphrase>,
@@ -222,6 +223,7 @@ pub fn change_passphrase(
 ///
 /// # Errors
 /// As [`Profile::go_on_as`].
+#[expect(clippy::result_large_err, reason = "a released error type, returned once per key change")]
 pub fn rotate_identity(
     mut profile: Profile,
     next: NextPerson,

@@ -119,7 +119,7 @@ impl Copier<'_> {
         let (old, new, name) = (self.old, self.new, quoted(table));
         let select = format!("SELECT * FROM {name} NOT INDEXED");
         let mut select = old.connection.prepare(&select).map_err(sql)?;
-        let columns: Vec<String> = select.column_names().into_iter().map(str::to_owned).collect();
+        let columns: Vec<String> = select.column_names().map(str::to_owned).collect();
         let marks = vec!["?"; columns.len()].join(", ");
         let insert = format!("INSERT INTO {name} VALUES ({marks})");
         let mut insert = new.connection.prepare(&insert).map_err(sql)?;

@@ -32,7 +32,7 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
     };
     let out = context.out;
     progress::show_key_change(out, |report| {
-        profiles::change_passphrase(profile, new.as_ref(), report)
+        profiles::change_passphrase(profile, new.as_ref(), report).map_err(Failure::from)
     })?;
     if out.is_json() {
         return out.object(&json!({ "passphrase": new.is_some() }));

@@ -107,7 +107,9 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         out.line("This is the new sheet, for the key that you get now.")?;
         sheet(out, next.code(), &address)?;
     }
-    progress::show_key_change(out, |report| profiles::rotate_identity(profile, next, report))?;
+    progress::show_key_change(out, |report| {
+        profiles::rotate_identity(profile, next, report).map_err(Failure::from)
+    })?;
     if out.is_json() {
         return Ok(());
     }
@@ -116,6 +118,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         "Now start torTalk as always, for example with `tortalk run`: your contacts are told",
     )?;
     out.line("then, and refuse whoever has the old key.")?;
+    out.line("A contact accepts at most one new key from you per hour.")?;
     out.line("If the thief may know your passphrase, or you have none: `tortalk passphrase set`")
 }
 

@@ -166,7 +166,7 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     window.run();
     window.key_press(Key::Escape);
     window.run();
-    assert!(says(&window, CODE) && says(&window, "mesh:abc"), "only its buttons close the sheet");
+    assert!(says(&window, CODE) && says(&window, "MESH:ABC"), "only its buttons close the sheet");
     click(&mut window, "I have stored it safely");
     assert!(window.state().orders.contains(&Order::SettleSheet { confirmed: true }));
     window.state_mut().state.hear(News::Done(About::Page));

@@ -24,9 +24,11 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     let _stays_open = dialog(ui, &title, 520.0, |ui| {
         says(ui, Type::Title, false, &title, 4.0);
         says(ui, Type::Body, true, &say("people-sheet-text"), 16.0);
+        // In lower case the font draws an x between digits as a multiplication sign.
+        let address = sheet.address.to_ascii_uppercase();
         for (name, text, ty) in [
             ("settings-recovery-code", sheet.code.as_str(), Type::Digits),
-            ("settings-recovery-address", &sheet.address, Type::Body),
+            ("settings-recovery-address", &address, Type::Body),
         ] {
             says(ui, Type::Small, true, &say(name), 0.0);
             says(ui, ty, false, text, 12.0);
