@@ -106,7 +106,7 @@ impl fmt::Display for Sentence<'_> {
             Self::NoRoom(name) => {
                 write!(f, "The relay takes nothing more for {} now", safe(name))
             }
-            Self::YouStopped => f.write_str("You stopped it"),
+            Self::YouStopped => f.write_str("Sending was stopped"),
             Self::GaveUp(name) => write!(f, "No word from {} in 90 days", safe(name)),
 
             Self::NobodyYet => f.write_str("Nobody has taken it along yet"),

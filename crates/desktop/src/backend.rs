@@ -17,7 +17,7 @@ use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_client::system::stop_signal;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response};
-use tortalk_node::profile::OpenError;
+use tortalk_node::profile::{self, OpenError};
 use tortalk_node::{NodeError, StartError};
 
 use crate::state::{Finding, Known, News, Order, Refusal, Secret, Stage, Why};
@@ -226,6 +226,10 @@ impl Desk {
         let tried = self.passphrase.is_some();
         let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
         match Session::open(&self.dir, Reach::Network, ask).await {
+            // Another program has opened the profile, so nothing has checked the passphrase.
+            Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
+                self.stage(Stage::Locked { busy: false, wrong: true });
+            }
             Ok(session) => self.begin(session).await,
             Err(SessionError::Open(error)) => {
                 let stage = match error {
@@ -245,6 +249,13 @@ impl Desk {
             Err(error) if is_damage(&error) => self.look_at_damage(Damage::Show).await,
             Err(error) => self.stage(Stage::Broken(error.to_string())),
         }
+    }
+
+    async fn is_passphrase_right(&self) -> bool {
+        let (dir, passphrase) =
+            (self.dir.clone(), self.passphrase.as_ref().and_then(to_passphrase));
+        let check = move || profile::opens_with(&dir, passphrase.as_ref());
+        matches!(tokio::task::spawn_blocking(check).await, Ok(Ok(true)))
     }
 
     /// Finds out what can be saved of contacts and messages, and goes on with it if somebody

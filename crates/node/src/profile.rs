@@ -226,13 +226,21 @@ pub fn exists(dir: &Path) -> bool {
 /// # Errors
 /// The first of: settings, identity.
 pub fn needs_passphrase(dir: &Path) -> Result<bool, OpenError> {
+    Ok(!opens_with(dir, None)?)
+}
+
+/// Whether `passphrase` unlocks the profile in `dir`. Only reads, so the profile may be in use.
+///
+/// # Errors
+/// As [`needs_passphrase`].
+pub fn opens_with(dir: &Path, passphrase: Option<&Passphrase>) -> Result<bool, OpenError> {
     let path = Settings::load(&dir.join(SETTINGS_FILE))?.identity.path;
     let Some(bytes) = files::read(&path, identity_file::BYTES_MAX)? else {
         return Err(OpenError::IdentityMissing { path });
     };
-    match IdentityFile::parse(&bytes).and_then(|file| file.unlock(None)) {
-        Ok(_) => Ok(false),
-        Err(IdentityFault::NeedsPassphrase) => Ok(true),
+    match IdentityFile::parse(&bytes).and_then(|file| file.unlock(passphrase)) {
+        Ok(_) => Ok(true),
+        Err(IdentityFault::NeedsPassphrase | IdentityFault::WrongPassphrase) => Ok(false),
         Err(fault) => Err(OpenError::Identity { path, fault }),
     }
 }

@@ -142,7 +142,7 @@ people-rename-twice = في قائمتك شخص آخر بالاسم نفسه.
 
 people-remove-title = هل تريد إزالة { $name }؟
 people-remove-talk = لن يمكنكما أن تتراسلا إلا إذا أضفت { $name } من جديد. ويمكنه أن يطلب منك ذلك.
-people-remove-waiting = ما كتبته ولم يصل بعد لن يُرسل.
+people-remove-waiting = تُلغى الرسائل التي لم تُسلَّم. وقد تصل الرسالة التي لدى مرحّل أو جهة اتصال بالفعل.
 people-remove-told = لن يُخبَر بذلك. وما يعرفه للوصول إليك لن يعمل بعد الآن.
 people-remove-kept = تبقى رسائلكما على الجهازين. إذا أضفت { $name } من جديد فستجدها هنا.
 people-remove-go = إزالة { $name }

@@ -144,7 +144,7 @@ talk-step-reached = استلمها جهاز { $name }
 talk-step-relay = أكّد المرحّل استلامها بتوقيعه
 talk-step-relay-too = أكّد مرحّل آخر استلامها بتوقيعه
 talk-step-no-room = لا يقبل المرحّل الآن شيئًا آخر إلى { $name }
-talk-step-stopped = أوقفتها أنت
+talk-step-stopped = أُوقف الإرسال
 talk-step-gave-up = لا خبر من { $name } منذ 90 يومًا
 
 talk-next-nobody = لم يحملها أحد بعد

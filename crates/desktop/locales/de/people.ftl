@@ -142,7 +142,7 @@ people-rename-twice = So heißt schon jemand in deiner Liste.
 
 people-remove-title = { $name } entfernen?
 people-remove-talk = Ihr könnt euch dann nicht mehr schreiben, außer du fügst { $name } wieder hinzu. Danach fragen kann { $name } dich.
-people-remove-waiting = Was du geschrieben hast und noch nicht angekommen ist, wird nicht mehr gesendet.
+people-remove-waiting = Nicht zugestellte Nachrichten werden abgebrochen. Was ein Relay oder ein Kontakt schon hat, kann noch ankommen.
 people-remove-told = Die Person erfährt nichts davon. Ihr bisheriger Weg zu dir geht aber nicht mehr.
 people-remove-kept = Eure Nachrichten bleiben auf beiden Geräten. Fügst du { $name } wieder hinzu, sind sie wieder hier.
 people-remove-go = { $name } entfernen

@@ -118,7 +118,7 @@ talk-step-reached = Das Gerät von { $name } hat sie angenommen
 talk-step-relay = Das Relay hat sie bestätigt, mit Unterschrift
 talk-step-relay-too = Noch ein Relay hat sie bestätigt, mit Unterschrift
 talk-step-no-room = Das Relay nimmt gerade nichts mehr für { $name } an
-talk-step-stopped = Du hast sie gestoppt
+talk-step-stopped = Das Senden wurde gestoppt
 talk-step-gave-up = Seit 90 Tagen nichts von { $name } gehört
 
 talk-next-nobody = Noch hat sie niemand mitgenommen

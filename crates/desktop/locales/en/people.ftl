@@ -164,7 +164,7 @@ people-rename-twice = Somebody else in your list is called so, too.
 
 people-remove-title = Remove { $name }?
 people-remove-talk = You cannot write to each other any more, unless you add { $name } again. They can ask you to.
-people-remove-waiting = What you wrote and has not arrived is not sent any more.
+people-remove-waiting = Undelivered messages are cancelled. One that a relay or a contact already has may still arrive.
 people-remove-told = They are not told. What they know of how to reach you does not work any more.
 people-remove-kept = Your messages stay on both devices. When you add { $name } again, they are here again.
 people-remove-go = Remove { $name }

@@ -132,7 +132,7 @@ talk-step-reached = { $name }'s device took it
 talk-step-relay = The relay confirmed it, signed
 talk-step-relay-too = Another relay confirmed it, signed
 talk-step-no-room = The relay takes nothing more for { $name } now
-talk-step-stopped = You stopped it
+talk-step-stopped = Sending was stopped
 talk-step-gave-up = No word from { $name } in 90 days
 
 # The last line of the card: what has not happened yet.

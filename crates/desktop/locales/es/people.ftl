@@ -142,7 +142,7 @@ people-rename-twice = Ya hay alguien en tu lista que se llama así.
 
 people-remove-title = ¿Quitar a { $name }?
 people-remove-talk = Ya no podrán escribirse, a no ser que vuelvas a añadir a { $name }. Puede pedírtelo.
-people-remove-waiting = Lo que has escrito y no ha llegado ya no se enviará.
+people-remove-waiting = Los mensajes sin entregar se cancelan. Los que ya tenga un relé o un contacto aún pueden llegar.
 people-remove-told = Nadie se lo dirá. Lo que sabe para llegar a ti dejará de servir.
 people-remove-kept = Los mensajes se quedan en los dos dispositivos. Si vuelves a añadir a { $name }, estarán aquí.
 people-remove-go = Quitar a { $name }

@@ -118,7 +118,7 @@ talk-step-reached = El dispositivo de { $name } lo recibió
 talk-step-relay = El relé lo confirmó con su firma
 talk-step-relay-too = Otro relé lo confirmó con su firma
 talk-step-no-room = El relé no admite ahora nada más para { $name }
-talk-step-stopped = Lo detuviste
+talk-step-stopped = Se detuvo el envío
 talk-step-gave-up = Sin noticias de { $name } en 90 días
 
 talk-next-nobody = Aún no se lo ha llevado nadie

@@ -118,7 +118,7 @@ talk-step-reached = دستگاه { $name } گرفت
 talk-step-relay = رله رسیدنش را با امضا تأیید کرد
 talk-step-relay-too = یک رله دیگر هم با امضا تأیید کرد
 talk-step-no-room = رله اکنون چیز دیگری برای { $name } نمی‌پذیرد
-talk-step-stopped = شما متوقفش کردید
+talk-step-stopped = ارسال متوقف شد
 talk-step-gave-up = 90 روز است که خبری از { $name } نیست
 
 talk-next-nobody = هنوز کسی آن را با خود نبرده است

@@ -111,7 +111,7 @@ talk-step-reached = { $name } ၏ စက်က လက်ခံရရှိသည
 talk-step-relay = ရီလေးက လက်မှတ်ထိုး အတည်ပြုသည်
 talk-step-relay-too = တခြားရီလေးတစ်ခုကလည်း လက်မှတ်ထိုး အတည်ပြုသည်
 talk-step-no-room = ရီလေးသည် { $name } အတွက် ယခု ထပ်လက်မခံပါ
-talk-step-stopped = သင် ရပ်လိုက်သည်
+talk-step-stopped = ပို့ခြင်း ရပ်လိုက်သည်
 talk-step-gave-up = ရက် 90 အတွင်း { $name } ဆီက ဘာမှ မကြားရပါ
 
 talk-next-nobody = ဘယ်သူမှ မယူသွားသေးပါ

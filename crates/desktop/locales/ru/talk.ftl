@@ -133,7 +133,7 @@ talk-step-reached = Дошло до устройства { $name }
 talk-step-relay = Релей подтвердил его своей подписью
 talk-step-relay-too = Ещё один релей подтвердил его своей подписью
 talk-step-no-room = Релей пока больше ничего не принимает для { $name }
-talk-step-stopped = Вы его остановили
+talk-step-stopped = Отправка остановлена
 talk-step-gave-up = Нет вестей от { $name } уже 90 дней
 
 talk-next-nobody = Его ещё никто не взял с собой

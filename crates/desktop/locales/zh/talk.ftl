@@ -111,7 +111,7 @@ talk-step-reached = { $name } 的设备收下了它
 talk-step-relay = 中继签名确认收到
 talk-step-relay-too = 另一个中继也签名确认收到
 talk-step-no-room = 中继目前不再接收给 { $name } 的消息
-talk-step-stopped = 你停止了发送
+talk-step-stopped = 已停止发送
 talk-step-gave-up = 已有 90 天没有 { $name } 的音信
 
 talk-next-nobody = 还没有人带上它

@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use eframe::egui::{Key, Modifiers};
+use tortalk_client::profiles::{self, Passphrase};
+use tortalk_client::session::{Reach, Session};
 use tortalk_node::control::protocol::Request;
 
 use crate::support::{Friend, Window, settings};
@@ -64,6 +66,29 @@ fn who_is_blocked_is_not_heard_and_what_was_said_is_found() {
     bob.ask(Request::Send { to: "Alice".into(), text: "Do you hear me?".into() });
     bob.hears(&["state", "handed"]);
     assert!(!alice.shows("Do you hear me?"));
+}
+
+#[test]
+fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the_profile() {
+    let home = tempfile::tempdir().expect("a folder");
+    let dir = home.path().join("alice");
+    settings(&dir, None);
+    let passphrase = Passphrase::new("right".to_owned());
+    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Your passphrase");
+
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    let other = runtime.block_on(Session::open(&dir, Reach::Network, profiles::given(passphrase)));
+    let other = other.expect("the profile opens");
+    for (typed, expected) in [("wrong", "This is not the passphrase"), ("right", "Nobody here yet")]
+    {
+        alice.write("Passphrase", typed);
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.wait_for(expected);
+    }
+    alice.close();
+    runtime.block_on(other.close()).expect("the node stops");
 }
 
 #[test]

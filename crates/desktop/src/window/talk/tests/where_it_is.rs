@@ -53,7 +53,7 @@ fn every_state_is_said_in_words() {
         ("delivered", Some("delivered"), "On \u{2068}Bob", "No word yet"),
         ("read", Some("read"), "has read it", "has read it"),
         ("not confirmed", Some("gave_up"), "No word from", "in 90 days"),
-        ("cancelled", Some("cancelled"), "Stopped", "You stopped it"),
+        ("cancelled", Some("cancelled"), "Stopped", "Sending was stopped"),
     ] {
         let steps = kind.map(|kind| evidence(kind, None, 1)).into_iter().collect();
         let mut window = sent(state, steps);
