@@ -183,8 +183,15 @@ async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
     for person in [&people[1], &people[2]] {
         let mut profile = profile::open(&person.dir, None).unwrap();
         let keys = profile.onion_keys(&mut OsEntropy).unwrap();
-        let connected = tor.connect_as(&to, &Credentials::draw(), &keys.client).await;
-        reached.push(connected.map(drop));
+        // A circuit can time out on a busy host, which says nothing about authorisation.
+        let mut result = Err(ConnectError::TimedOut);
+        for _ in 0..3 {
+            result = tor.connect_as(&to, &Credentials::draw(), &keys.client).await.map(drop);
+            if result != Err(ConnectError::TimedOut) {
+                break;
+            }
+        }
+        reached.push(result);
     }
     assert_eq!(reached, [Err(ConnectError::NotAllowed), Ok(())]);
     tor.stop().await;
