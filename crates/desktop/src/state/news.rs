@@ -24,7 +24,7 @@ pub enum News {
     Event(EventLine),
     /// The answer to an [`super::Order::Ask`].
     Answer(Why, Result<Response, Refusal>),
-    /// What `doctor` found.
+    /// The findings of `doctor`.
     Examined(Vec<Finding>),
     /// An error message.
     Told(About, String),
@@ -36,7 +36,7 @@ pub enum News {
     Sheet(Sheet),
     /// Something outside of the node is done.
     Done(About),
-    /// What was read from a picture or a camera; nothing, where no code is in it.
+    /// The texts of the QR codes in a picture or camera frame; empty if it has none.
     Scanned(Vec<String>),
     /// One of several pictures was read: its file's name, and the texts of its codes or why
     /// it was not looked at.
@@ -51,7 +51,7 @@ pub enum News {
     LessMotion(bool),
     /// Something happened at the tray.
     Tray(tray::Event),
-    /// What the camera sees.
+    /// A camera frame.
     Seen(Picture),
     /// Somebody wants to see the window; with an activation token if the desktop gave one.
     Raise(Option<String>),
@@ -76,9 +76,9 @@ pub enum Why {
     Person(PersonId),
     /// The newest message with each.
     Chats,
-    /// Who asks.
+    /// The contact requests.
     Requests,
-    /// Who is linked.
+    /// The linked peers.
     Nearby,
     /// The own invite.
     Address,
@@ -88,7 +88,7 @@ pub enum Why {
     Safety,
     /// Safety was turned on or off.
     Turned(bool),
-    /// What it lets connections do was changed.
+    /// The trusted networks or the Tor circuits were changed.
     Ways,
     /// The window's own notes.
     Notes,
@@ -101,7 +101,7 @@ pub enum Why {
     Sent(PersonId, String),
     /// Where a message is.
     Evidence(String),
-    /// Who has a message with them.
+    /// The carriers of a message.
     Carriers,
     /// The relays of a contact.
     ContactRelays(PersonId),
@@ -122,8 +122,8 @@ pub enum Why {
 /// Why the node did not do something.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
-    /// What a program can decide by.
+    /// The machine-readable kind.
     pub kind: ErrorKind,
-    /// What is wrong and what to do.
+    /// The cause and the remedy, for the user.
     pub line: String,
 }
