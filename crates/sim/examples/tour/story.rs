@@ -234,7 +234,7 @@ handshake: Alice first, in a record of {} bytes, then Bob, if he lets her in, in
 the middle would have two handshakes, and no signature that fits both.
 
 Not shown here: `Hello`, the proofs of mailboxes, and Bob's `Pull`, by which he says that he is
-ready ([gossip.md, sections 3 and 4](../spec/gossip.md#3-what-is-exchanged-first)). Without the
+ready ([gossip.md, sections 3 and 4](../spec/gossip.md#3-initial-exchange)). Without the
 proof of Bob's mailbox Alice would hand him nothing for it (GSP-35): a card cannot divert mail.
 ",
         third.len(),
@@ -257,7 +257,7 @@ fn frame(journey: &Journey) -> String {
 
 On the link the envelope travels in a frame of type `Msg`
 ([link.md, section 1](../spec/link.md#1-objects);
-[gossip.md, section 4](../spec/gossip.md#4-handing-over)):
+[gossip.md, section 4](../spec/gossip.md#4-envelope-transfer)):
 
 {drawing}
 The body is protobuf. Two fields stand beside the envelope and are left out here, as protobuf
@@ -355,7 +355,7 @@ fn receipt(journey: &Journey) -> String {
         "## 10. The receipt
 
 Only Bob can say that Bob has it. His node writes a message of its own, of body type 2
-([delivery.md, sections 2 and 3](../spec/delivery.md#2-receipts-what-the-recipient-owes)). Its
+([delivery.md, sections 2 and 3](../spec/delivery.md#2-sending-receipts)). Its
 body:
 
 {body}
