@@ -3,11 +3,11 @@
 use std::fmt;
 
 use super::spec::Id;
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::rust::{Source, is_test_path};
 
 /// Folders in which marks count.
-const FOLDERS: &[&str] = &["crates/", "conformance/", "fuzz/"];
+const FOLDERS: &[&str] = &["crates/", "tools/", "conformance/", "fuzz/"];
 
 /// A build target that holds tests.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ pub(crate) enum Target {
 /// A test, or all tests of a target.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Test {
-    /// Folder of the package below `crates/`.
+    /// Folder of the package below `crates/` or `tools/`.
     pub(crate) package: String,
     pub(crate) target: Target,
     /// Modules and function as the test harness prints them; `None` means all.
@@ -106,11 +106,11 @@ fn read_file(tree: &Tree, path: &str, text: &str, marks: &mut Marks) {
 
 /// The test whose inline modules and name are `inner` in the file at `path`.
 pub(super) fn locate(tree: &Tree, path: &str, inner: Vec<String>) -> Test {
-    let below = path.strip_prefix("crates/").unwrap_or(path);
+    let below = repo::crate_relative(path).unwrap_or(path);
     let (package, file) = below.split_once('/').unwrap_or((below, ""));
     let stem = file.strip_suffix(".rs").unwrap_or(file);
     let mut parts: Vec<&str> = stem.split('/').collect();
-    let has = |file: &str| tree.text(&format!("crates/{package}/{file}")).is_some();
+    let has = |file: &str| tree.text(&repo::crate_path(&format!("{package}/{file}"))).is_some();
     let target = match parts.first().copied() {
         Some("tests") => {
             parts.remove(0);

@@ -1,12 +1,12 @@
 //! What stands at the root of every crate.
 
 use super::SANS_IO;
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::report::Report;
 use crate::rust::Source;
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
-    let crates = tree.crate_names().into_iter().map(|name| (name, format!("crates/{name}")));
+    let crates = tree.crate_names().into_iter().map(|name| (name, repo::crate_path(name)));
     let suite = tree.text("conformance/Cargo.toml").map(|_| ("conformance", "conformance".into()));
     for (name, folder) in crates.chain(suite) {
         let library = format!("{folder}/src/lib.rs");

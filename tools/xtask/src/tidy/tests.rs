@@ -106,7 +106,7 @@ fn sans_io_tree<'a>(clippy: &'a str, lib: &'a str) -> [(&'a str, &'a str); 5] {
     ]
 }
 
-const CLIPPY: &str = include_str!("../../../model/clippy.toml");
+const CLIPPY: &str = include_str!("../../../../crates/model/clippy.toml");
 
 #[test]
 fn sans_io_crates_reach_for_nothing() {
@@ -418,4 +418,13 @@ fn programs_have_nothing_for_tests_alone() {
         one(product::check, &of(hook), place, "for tests alone");
     }
     one(product::check, &of("#[cfg(feature = \"x\")] fn a() {}"), place, "every build");
+}
+
+#[test]
+fn development_crates_are_checked_and_belong_in_tools() {
+    let at = "tools/xtask/Cargo.toml";
+    let manifest = "[dependencies]\ntortalk-node.workspace = true\n";
+    one(arrows::check, &[(at, manifest)], "tools/xtask/Cargo.toml:2: ", "node");
+    one(arrows::check, &[("crates/sim/Cargo.toml", "")], "tools/sim/Cargo.toml:1: ", "belongs");
+    one(arrows::check, &[("tools/node/Cargo.toml", "")], "crates/node/Cargo.toml:1: ", "belongs");
 }

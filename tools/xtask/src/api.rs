@@ -24,8 +24,8 @@ use surface::Surface;
 /// The newest released commit.
 const RELEASED: &str = "b7452f4";
 
-/// Folders below `crates/` with a library that is part of a program or a development tool.
-const EXEMPT: [&str; 7] = ["cli", "desktop", "relay-memory", "shim", "sim", "testkit", "xtask"];
+/// Crates whose library is only a part of their program.
+const PROGRAMS: [&str; 2] = ["cli", "desktop"];
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -111,7 +111,9 @@ fn libraries(workspace: &Path) -> Outcome<BTreeSet<String>> {
     let entries = fs::read_dir(&crates).map_err(|error| at(&crates, &error))?;
     let names = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok());
     let is_library = |name: &String| crates.join(name).join("src/lib.rs").exists();
-    Ok(names.filter(|name| !EXEMPT.contains(&name.as_str())).filter(is_library).collect())
+    // A released commit may have the development crates in `crates/`.
+    let is_exempt = |name: &str| PROGRAMS.contains(&name) || repo::TOOLS.contains(&name);
+    Ok(names.filter(|name| !is_exempt(name)).filter(is_library).collect())
 }
 
 fn document(workspace: &Path, libraries: &BTreeSet<String>, work: &Path) -> Outcome<Surface> {

@@ -10,6 +10,7 @@ use serde::Deserialize;
 
 use super::VARIABLE;
 use crate::drop_checks::sites::Site;
+use crate::repo;
 
 /// Stands in the text of a fault for the question whether it was chosen.
 const ASKED: &str = "FAULT";
@@ -18,7 +19,7 @@ const ASKED: &str = "FAULT";
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Edit {
-    /// Below `crates/`.
+    /// Below `crates/` or `tools/`.
     file: String,
     /// What stands there once, however its lines are broken.
     code: String,
@@ -43,7 +44,7 @@ pub(super) struct Change {
 
 impl Edit {
     pub(super) fn path(&self) -> String {
-        format!("crates/{}", self.file)
+        repo::crate_path(&self.file)
     }
 
     /// What it changes in the text of its file.

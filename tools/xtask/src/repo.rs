@@ -80,13 +80,36 @@ impl Tree {
         texts.chain(self.binary.iter().map(|(path, size)| (path.as_str(), *size)))
     }
 
-    /// The folders below `crates/` that have a manifest, in order.
+    /// The names of the crates in `crates/` and `tools/`, in order of their path.
     pub(crate) fn crate_names(&self) -> Vec<&str> {
-        self.matching("crates/", "/Cargo.toml")
-            .filter_map(|(path, _)| path.strip_prefix("crates/")?.strip_suffix("/Cargo.toml"))
+        self.crate_files("/Cargo.toml")
+            .filter_map(|(path, _)| crate_relative(path)?.strip_suffix("/Cargo.toml"))
             .filter(|name| !name.contains('/'))
             .collect()
     }
+
+    /// The text files in `crates/` and `tools/` whose path ends with `suffix`.
+    pub(crate) fn crate_files<'a>(
+        &'a self,
+        suffix: &'a str,
+    ) -> impl Iterator<Item = (&'a str, &'a str)> {
+        self.matching("", suffix).filter(|(path, _)| crate_relative(path).is_some())
+    }
+}
+
+/// The development crates, which are in `tools/`. The crates that ship are in `crates/`.
+pub(crate) const TOOLS: &[&str] = &["relay-memory", "shim", "sim", "testkit", "xtask"];
+
+/// Turns a crate name, or a path that starts with one, into a path relative to the root.
+pub(crate) fn crate_path(path: &str) -> String {
+    let name = path.split('/').next().unwrap_or(path);
+    let parent = if TOOLS.contains(&name) { "tools" } else { "crates" };
+    format!("{parent}/{path}")
+}
+
+/// The inverse of [`crate_path`]; `None` for a path outside `crates/` and `tools/`.
+pub(crate) fn crate_relative(path: &str) -> Option<&str> {
+    path.strip_prefix("crates/").or_else(|| path.strip_prefix("tools/"))
 }
 
 /// The root of the repository: the nearest folder upwards whose manifest is a
@@ -198,6 +221,7 @@ mod tests {
             ("crates/a/Cargo.toml", b"[package]".as_slice()),
             ("crates/a/src/lib.rs", b"//! a"),
             ("crates/a/picture.bin", &[0xff, 0xfe, 0x00]),
+            ("tools/sim/Cargo.toml", b"[package]"),
             ("target/debug/junk.rs", b"junk"),
             (".git/config", b"junk"),
         ] {
@@ -207,9 +231,9 @@ mod tests {
         }
         let tree = Tree::load(folder.path()).expect("readable");
         let paths: Vec<_> = tree.texts().map(|(path, _)| path).collect();
-        assert_eq!(paths, ["crates/a/Cargo.toml", "crates/a/src/lib.rs"]);
+        assert_eq!(paths, ["crates/a/Cargo.toml", "crates/a/src/lib.rs", "tools/sim/Cargo.toml"]);
         assert!(tree.sizes().any(|file| file == ("crates/a/picture.bin", 3)));
-        assert_eq!(tree.crate_names(), ["a"]);
+        assert_eq!(tree.crate_names(), ["a", "sim"]);
     }
 
     #[test]

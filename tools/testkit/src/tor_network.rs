@@ -91,7 +91,7 @@ impl TorNetwork {
             Err(_) => free_ports().map(|(first_port, guard)| (first_port, Some(guard)))?,
         };
         let started = match Command::new("bash")
-            .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tools/tor-testnet"))
+            .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../tor-testnet"))
             .arg("start")
             .env("TORNET_DIR", &folder)
             .env("TORNET_BASE", first_port.to_string())

@@ -1,15 +1,12 @@
 //! What people run has nothing in it that exists for tests alone.
 
 use super::product_sources;
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::report::Report;
 use crate::rust::{Source, closing, words};
 
-/// Crates that are checks themselves.
-const CHECKS: &[&str] = &["relay-memory", "shim", "sim", "testkit", "xtask"];
-
 pub(super) fn check(tree: &Tree, report: &mut Report) {
-    for name in tree.crate_names().into_iter().filter(|name| !CHECKS.contains(name)) {
+    for name in tree.crate_names().into_iter().filter(|name| !repo::TOOLS.contains(name)) {
         for (path, source) in product_sources(tree, name) {
             let mut modules = source.test_regions();
             modules.retain(|region| is_module(&source.code[region.clone()]));

@@ -24,8 +24,7 @@ const MODULE: &str = "/src/fuzzing.rs";
 const TARGET_LINES: usize = 20;
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
-    for (path, text) in tree.matching("crates/", ".rs").filter(|(_, text)| text.contains("fuzzing"))
-    {
+    for (path, text) in tree.crate_files(".rs").filter(|(_, text)| text.contains("fuzzing")) {
         let source = Source::new(text);
         for (offset, _) in source.words().filter(|(_, word)| *word == "fuzzing") {
             if asks(&source, offset) && !FILES.contains(&path) {
@@ -34,7 +33,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             }
         }
     }
-    for (path, _) in tree.matching("crates/", MODULE) {
+    for (path, _) in tree.crate_files(MODULE) {
         let library = path.replace(MODULE, "/src/lib.rs");
         let behind = tree.text(&library).is_some_and(|text| {
             text.contains("#[cfg(fuzzing)]\npub mod fuzzing;\n")

@@ -48,7 +48,7 @@ pub(super) fn texts(
         }
         let links = mutant.req.parse::<Id>().ok().and_then(|id| trace.links().get(&id));
         let marks = links.into_iter().flat_map(|links| &links.code);
-        let marks = marks.filter(|(path, _)| path.starts_with("crates/"));
+        let marks = marks.filter(|(path, _)| repo::crate_relative(path).is_some());
         let found: Vec<_> =
             marks.filter_map(|(path, line)| sites::below(tree, path, *line)).collect();
         match found.as_slice() {

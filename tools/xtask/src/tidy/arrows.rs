@@ -1,7 +1,7 @@
 //! Which crate may build on which, and who may name which library.
 
 use super::{Dependency, SANS_IO, Section, dependencies};
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::report::Report;
 
 /// Arrows between our crates: left may name right. Anything else is a fault.
@@ -97,8 +97,11 @@ const NAMED_BY: &[(&str, &[&str])] = &[
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     for name in tree.crate_names() {
-        let path = format!("crates/{name}/Cargo.toml");
-        let text = tree.text(&path).expect("listed by its manifest");
+        let path = repo::crate_path(&format!("{name}/Cargo.toml"));
+        let Some(text) = tree.text(&path) else {
+            report.fault(&path, 0, format!("crate {name} belongs here; see TOOLS in repo.rs"));
+            continue;
+        };
         match dependencies(text) {
             Ok(found) => found.iter().for_each(|d| check_one(name, &path, d, report)),
             Err(problem) => report.fault(&path, 0, format!("{problem}; mend the manifest")),

@@ -2,7 +2,7 @@
 //! The simulator looks at frames to judge those three.
 
 use super::product_sources;
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::report::Report;
 use crate::rust::closing;
 
@@ -12,7 +12,7 @@ const MATCHERS: &[&str] = &["wire", "link", "mesh", "sim"];
 /// Folders of crates that know the `Frame` of `wire`; elsewhere the word is
 /// someone else's (egui has one too).
 fn knows_wire(tree: &Tree, name: &str) -> bool {
-    let text = tree.text(&format!("crates/{name}/Cargo.toml")).unwrap_or("");
+    let text = tree.text(&repo::crate_path(&format!("{name}/Cargo.toml"))).unwrap_or("");
     text.contains("tortalk-wire")
 }
 

@@ -114,7 +114,7 @@ impl Scratch {
     ) -> Outcome<Option<ExitStatus>> {
         let trouble = |e: io::Error| format!("cannot run {}: {e}", program.display());
         let log = File::create(&self.log).map_err(trouble)?;
-        let folder = self.tree.join("crates").join(package);
+        let folder = self.tree.join(repo::crate_path(package));
         let mut child = Command::new(program)
             .env("CARGO_MANIFEST_DIR", &folder)
             .current_dir(&folder)

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::repo::Tree;
+use crate::repo::{self, Tree};
 use crate::rust::{Source, body_start, words};
 
 /// One check that can be taken out.
@@ -20,7 +20,7 @@ pub(crate) struct Site {
 
 impl fmt::Display for Site {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let short = self.path.strip_prefix("crates/").unwrap_or(&self.path);
+        let short = repo::crate_relative(&self.path).unwrap_or(&self.path);
         write!(f, "{short}:{}", self.line)
     }
 }

@@ -74,9 +74,9 @@ fn runners(tree: &Tree, path: &str) -> BTreeSet<Test> {
     let name = path.rsplit('/').next().unwrap_or(path);
     let literal = format!("{name}\"");
     let mut found = BTreeSet::new();
-    for (path, text) in tree.matching("crates/", ".rs") {
+    for (path, text) in tree.crate_files(".rs") {
         // The kit and this program name files in their own examples.
-        let ours = ["crates/testkit/", "crates/xtask/"].iter().any(|own| path.starts_with(own));
+        let ours = ["tools/testkit/", "tools/xtask/"].iter().any(|own| path.starts_with(own));
         if ours || !text.contains(&literal) {
             continue;
         }

@@ -82,7 +82,7 @@ fn row(text: &mut String, trace: &Trace, id: &Id, requirement: &Requirement) {
     let links = trace.links.get(id).unwrap_or(&nothing);
     let files: BTreeSet<&str> = links.code.iter().map(|(path, _)| path.as_str()).collect();
     let code = files.into_iter().map(|path| {
-        let short = path.strip_prefix("crates/").unwrap_or(path);
+        let short = crate::repo::crate_relative(path).unwrap_or(path);
         format!("`{short}`")
     });
     let mut tests: Vec<String> = links.tests.iter().map(|test| format!("`{test}`")).collect();

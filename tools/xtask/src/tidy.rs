@@ -116,7 +116,7 @@ fn dependency_line(text: &str, section: &str, name: &str) -> usize {
 /// The Rust files of a crate's `src` that are not only for tests, taken apart,
 /// with a look-up of the regions inside them that are.
 fn product_sources<'a>(tree: &'a Tree, name: &str) -> Vec<(&'a str, Source<'a>)> {
-    let prefix = format!("crates/{name}/src/");
+    let prefix = repo::crate_path(&format!("{name}/src/"));
     let mut sources: BTreeMap<&str, Source<'_>> = tree
         .texts()
         .filter(|(path, _)| path.starts_with(&prefix) && path.ends_with(".rs"))
