@@ -4,24 +4,24 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>MIT OR Apache-2.0</project_license>
   <name>torTalk</name>
-  <summary>Write to people you know, with or without internet</summary>
-  <summary xml:lang="ar">راسِل من تعرفهم، بالإنترنت أو بدونه</summary>
-  <summary xml:lang="de">Schreib Menschen, die du kennst, mit oder ohne Internet</summary>
-  <summary xml:lang="es">Escribe a tus conocidos, con internet o sin él</summary>
-  <summary xml:lang="fa">به آشنایان خود پیام دهید، با اینترنت یا بدون آن</summary>
-  <summary xml:lang="my">သိသူများထံ စာရေးပါ၊ အင်တာနက် ရှိရှိ မရှိရှိ</summary>
-  <summary xml:lang="ru">Пишите знакомым, с интернетом или без него</summary>
-  <summary xml:lang="zh_CN">给认识的人发消息，有没有互联网都可以</summary>
+  <summary>Encrypted messaging, with or without the internet</summary>
+  <summary xml:lang="ar">مراسلة مشفّرة، بالإنترنت أو بدونه</summary>
+  <summary xml:lang="de">Verschlüsselt chatten, mit oder ohne Internet</summary>
+  <summary xml:lang="es">Mensajería cifrada, con o sin internet</summary>
+  <summary xml:lang="fa">پیام‌رسانی رمزگذاری‌شده، با اینترنت یا بدون آن</summary>
+  <summary xml:lang="my">ကုဒ်ဝှက်ထားသော မက်ဆေ့ချ်ပို့ခြင်း၊ အင်တာနက် ရှိရှိ မရှိရှိ</summary>
+  <summary xml:lang="ru">Зашифрованная переписка, с интернетом или без него</summary>
+  <summary xml:lang="zh_CN">加密通讯，有没有互联网都可以</summary>
   <developer id="org.tortalk">
     <name>The torTalk developers</name>
   </developer>
   <description>
     <p>
-      torTalk carries messages between people whose devices meet: on the same Wi-Fi, on a phone's
-      hotspot, or through friends who are on their way. Where there is internet, relays keep
-      messages until they are fetched, and cannot read them.
+      torTalk is an end-to-end encrypted messenger. Computers on the same network, such as Wi-Fi or
+      a phone hotspot, discover each other and talk directly. If the recipient is offline, a mutual
+      contact or a relay on the internet stores and forwards the message, and cannot read it.
     </p>
-    <p>There is no account and no phone number. You always see where your message is.</p>
+    <p>No account or phone number is needed. Every message shows its delivery state.</p>
   </description>
   <launchable type="desktop-id">org.tortalk.Desktop.desktop</launchable>
   <icon type="stock">org.tortalk.Desktop</icon>

@@ -135,7 +135,7 @@ fn controls(ui: &mut Ui, half: &mut Half) {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let width = ui.available_width();
-    label(ui, Type::Title, t.text, "Is this really \u{2068}דני\u{2069}?");
+    label(ui, Type::Title, t.text, "Verify \u{2068}דני\u{2069}");
     label(ui, Type::Body, t.soft, "Every part in one window, and each of them in its place.");
     ui.add_space(16.0);
     ui.horizontal(|ui| {
@@ -143,7 +143,7 @@ fn controls(ui: &mut Ui, half: &mut Half) {
         ui.add_space(8.0);
         button(ui, Kind::Quiet, None, "إرسال 👍🏽", None);
         ui.add_space(8.0);
-        button(ui, Kind::Grave, None, "They differ", None);
+        button(ui, Kind::Grave, None, "They do not match", None);
         ui.add_space(8.0);
         ui.add_enabled_ui(false, |ui| button(ui, Kind::Quiet, Some(Icon::Camera), "Scan", None));
     });
@@ -159,7 +159,7 @@ fn controls(ui: &mut Ui, half: &mut Half) {
     if switch(ui, side.start(rect, 20.0), half.on, false, "Safety").clicked() {
         half.on = !half.on;
     }
-    switch(ui, side.start(rect, 72.0), true, true, "Getting ready");
+    switch(ui, side.start(rect, 72.0), true, true, "Connecting");
     let options = ["Light", "Dark", "כמו המערכת"];
     if let Some(chosen) = choice(ui, side.end(rect, 0.0), &options, half.chosen) {
         half.chosen = chosen;
@@ -168,12 +168,12 @@ fn controls(ui: &mut Ui, half: &mut Half) {
     icon_button(ui, side.start(rect, 164.0), Icon::Ellipsis, "More");
     ui.add_space(8.0);
     let (rect, _) = ui.allocate_exact_size(vec2(width, 4.0), Sense::hover());
-    progress(ui, rect, 0.45, "Getting ready");
+    progress(ui, rect, 0.45, "Connecting");
     ui.add_space(16.0);
 
     group(ui, "This laptop", |ui| {
-        on_off(ui, "Start with the computer", "Off: you start it yourself.", &mut half.on);
-        row_button(ui, "Why do I see nobody?", "");
+        on_off(ui, "Open at login", "Off: you start it yourself.", &mut half.on);
+        row_button(ui, "Network diagnostics", "");
         let rect = row(ui, "Version", "", 80.0);
         words(ui, side.end(rect, 16.0), Anchor::End, Type::Small, t.soft, "0.1.0", 80.0);
     });
@@ -220,7 +220,7 @@ fn talk(ui: &mut Ui, half: &mut Half) {
     ui.add_space(8.0);
     Field::new(&mut half.long, "Lines").rows(2, 4).show(ui);
     ui.add_space(8.0);
-    Field::new(&mut half.draft, "Write to \u{2068}דני\u{2069}")
+    Field::new(&mut half.draft, "Message \u{2068}דני\u{2069}")
         .rows(1, 6)
         .sends()
         .room(40.0)
@@ -263,28 +263,23 @@ fn signs(ui: &mut Ui) {
 fn floating(ui: &mut Ui, page: Page, all: Rect) {
     let t = theme::of(ui);
     let closed = match page {
-        Page::Dialog => dialog(ui, "Is this really Bob?", 464.0, |ui| {
-            label(ui, Type::Title, t.text, "Is this really Bob?");
+        Page::Dialog => dialog(ui, "Verify Bob", 464.0, |ui| {
+            label(ui, Type::Title, t.text, "Verify Bob");
             ui.add_space(4.0);
-            label(
-                ui,
-                Type::Body,
-                t.soft,
-                "Sit together or call, and read these numbers to each other.",
-            );
+            label(ui, Type::Body, t.soft, "Compare these numbers in person or on a call.");
             ui.add_space(20.0);
             label(ui, Type::Digits, t.text, "20571 88302 41975 60213");
             ui.add_space(20.0);
             ui.horizontal(|ui| {
-                button(ui, Kind::Main, Some(Icon::BadgeCheck), "They are the same", Some(204.0));
+                button(ui, Kind::Main, Some(Icon::BadgeCheck), "They match", Some(204.0));
                 ui.add_space(8.0);
-                button(ui, Kind::Grave, None, "They differ", Some(204.0));
+                button(ui, Kind::Grave, None, "They do not match", Some(204.0));
             });
         }),
         Page::Popup => {
             let from = Rect::from_center_size(pos2(all.center().x, 60.0), vec2(36.0, 36.0));
             menu(ui, "More", from, |ui| {
-                menu_row(ui, Lead::Icon(Icon::BadgeCheck), "Is this really Bob?", "", false);
+                menu_row(ui, Lead::Icon(Icon::BadgeCheck), "Verify Bob", "", false);
                 menu_row(ui, Lead::Face(face("Bob")), "Bob", "Ctrl 1", true);
                 menu_row(ui, Lead::Grave(Icon::Ban), "Block", "", false);
             })

@@ -95,7 +95,7 @@ impl Backend {
         if let Some(thread) = self.thread.take()
             && thread.join().is_err()
         {
-            tracing::error!("the threads behind the window have crashed: please report it");
+            tracing::error!("the backend thread panicked; please report this bug");
         }
     }
 }
@@ -377,7 +377,7 @@ impl Desk {
         let Open { session, mut tasks, writes, writer, .. } = open;
         drop(writes);
         if tokio::time::timeout(LAST_WRITES_MAX, writer).await.is_err() {
-            tracing::warn!("the node has not answered in time");
+            tracing::warn!("the node did not respond in time");
         }
         tasks.shutdown().await;
         match Arc::into_inner(session) {

@@ -62,7 +62,7 @@ impl Surroundings {
             profile.map(|dir| vec!["--profile".into(), dir]).unwrap_or_default();
         let autostart = Autostart::here(&arguments).ok();
         if let Some(Err(error)) = autostart.as_ref().map(Autostart::follow) {
-            tracing::warn!(%error, "the file for starting with the computer is not up to date");
+            tracing::warn!(%error, "could not update the autostart file");
         }
         tell.news(News::Autostart(autostart.as_ref().map(Autostart::is_on)));
         let clicked = tell.clone();

@@ -2,7 +2,7 @@
 #![forbid(unsafe_code)]
 
 #[cfg(fuzzing)]
-compile_error!("a program for people is never built with cfg(fuzzing)");
+compile_error!("the desktop app must not be built with cfg(fuzzing)");
 
 use std::process::ExitCode;
 

@@ -117,7 +117,7 @@ impl Prefs {
             Ok(Ok(prefs)) => prefs,
             Ok(Err(error)) => {
                 tracing::warn!(
-                    "{}: {}: everything is as at first",
+                    "{}: {}: using the default preferences",
                     file.display(),
                     error.message()
                 );

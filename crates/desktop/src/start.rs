@@ -16,17 +16,21 @@ use crate::system::notify;
 use crate::system::once::{self, Call};
 use crate::words::Words;
 
-/// A messenger for people who have no internet, or none that they trust.
+/// An end-to-end encrypted messenger that works without the internet.
 #[derive(Debug, Parser)]
-#[command(name = "tortalk-desktop", version, after_help = "The same without a window: tortalk")]
+#[command(
+    name = "tortalk-desktop",
+    version,
+    after_help = "For the command-line client, run: tortalk"
+)]
 struct Args {
-    /// The profile: a name, or a folder with a slash in it
+    /// Profile name, or path to a profile folder (must contain a slash)
     #[arg(long, value_name = "NAME", env = "TORTALK_PROFILE", hide_env_values = true)]
     profile: Option<OsString>,
     /// Start in the background
     #[arg(long)]
     hidden: bool,
-    /// An invite to add somebody by
+    /// Invite to open in the "Add contact" dialog
     #[arg(value_name = "mesh:…")]
     invite: Option<String>,
 }
@@ -44,7 +48,7 @@ pub fn run() -> ExitCode {
         Err(error) => return fail(64, &format!("--profile: {error}")),
     };
     if cfg!(target_os = "linux") && !has_display() {
-        let line = "there is no display here: try `tortalk demo`, or talk with `tortalk chat`";
+        let line = "no display found: use `tortalk chat` or `tortalk demo` in a terminal";
         return fail(1, line);
     }
     let options = Options { profile, invite: args.invite, hidden: args.hidden, folder: None };

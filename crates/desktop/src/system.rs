@@ -44,14 +44,14 @@ impl std::fmt::Debug for Picture {
 
 /// The desktop or the system has no such thing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("this desktop has nothing for that")]
+#[error("not supported on this desktop")]
 pub struct NotHere;
 
 /// Runs `work` on a thread with a name, for what takes time.
 fn aside(name: &str, work: impl FnOnce() + Send + 'static) {
     let thread = std::thread::Builder::new().name(name.to_owned());
     if let Err(error) = thread.spawn(work) {
-        tracing::warn!(%error, name, "the system gives no thread");
+        tracing::warn!(%error, name, "could not start a thread");
     }
 }
 

@@ -201,6 +201,7 @@ settings-bridges = الجسور
 settings-bridges-means = طرق إلى Tor للشبكات التي تحجبه. احصل عليها من { $page } والصقها هنا.
 settings-bridge-wrong = لا جسر في هذا. في الجسر عنوان مثل 192.0.2.7:443
 
+settings-advanced = متقدم
 settings-more-means = المنفذ والشبكات وعناوين الأشخاص
 settings-port = المنفذ
 settings-port-any = أي منفذ متاح

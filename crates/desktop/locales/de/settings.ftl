@@ -192,6 +192,7 @@ settings-bridges = Brücken
 settings-bridges-means = Wege in Tor hinein für Netze, die es sperren. Hol dir welche bei { $page } und füg sie hier ein.
 settings-bridge-wrong = Darin ist keine Brücke. Eine enthält eine Adresse wie 192.0.2.7:443
 
+settings-advanced = Erweitert
 settings-more-means = Port, Netze, Adressen von Leuten
 settings-port = Port
 settings-port-any = Irgendein freier

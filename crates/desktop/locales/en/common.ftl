@@ -1,8 +1,9 @@
-# Words that stand in several places. Names that are put in stand in { }.
+# Strings shared by several screens, notifications, the tray, and file and camera errors.
+# Do not translate the variable names in { }.
 
 today = Today
 yesterday = Yesterday
-# Yesterday 15:57
+# Example: Yesterday 15:57
 day-and-time = { $day } { $time }
 
 back = Back
@@ -17,16 +18,16 @@ edit-paste = Paste
 edit-select-all = Select all
 edit-too-long = Nothing was inserted: this field holds at most { $limit } KB of text. Paste a shorter part.
 
-# The title of the window with unread messages.
+# Window title while there are unread messages.
 title-unread = ({ $count }) torTalk
 notify-new = New message
-notify-somebody = Somebody wrote to you
-notify-hello = Somebody new says hello
+notify-somebody = You have a new message
+notify-hello = New contact request
 tray-open = Open torTalk
 tray-pause = Pause notifications
 tray-quit = Quit torTalk
 
-# The name of a file, without its ending.
+# File name, without the extension.
 machine-invite-file = torTalk invite
 machine-saved = Saved to { $file }
 machine-sheet-file = torTalk recovery sheet
@@ -34,17 +35,17 @@ machine-sheet-saved = Saved to { $file }. Move the file off this computer.
 machine-sheet-copied = Copied. Other apps can read the clipboard, so paste it somewhere safe now.
 machine-no-printer = No print dialog or PDF viewer was found. Save the sheet or write it down.
 machine-no-browser = No browser could be opened. Set a default browser, or copy the link.
-machine-not-copied = This desktop does not take pictures: save it instead
-machine-no-dialog = There is no window for choosing files here: drag the picture into this window
-machine-no-camera = There is no camera: open a picture, or paste the invite
-# Why a picture or a camera cannot be read.
-machine-file-gone = This file is not there any more.
-machine-file-denied = You are not allowed to open this file.
+machine-not-copied = Images cannot be copied on this desktop. Save the image instead.
+machine-no-dialog = No file dialog is available. Drag the image into this window.
+machine-no-camera = No camera found. Open an image or paste the invite.
+# Errors from reading an image or the camera.
+machine-file-gone = This file no longer exists.
+machine-file-denied = You do not have permission to open this file.
 machine-file-unread = This file cannot be read.
-machine-file-no-picture = This is no PNG, JPEG or WebP picture.
-machine-file-large = This picture is too large.
-machine-nothing-copied = No picture was copied.
-machine-camera-gone = The camera is not there any more.
-machine-camera-busy = Another program uses the camera. Close it and try again.
-machine-camera-denied = This computer does not let torTalk use the camera.
-machine-camera-unknown = This camera gives no pictures that torTalk can read.
+machine-file-no-picture = This file is not a PNG, JPEG or WebP image.
+machine-file-large = This image is too large.
+machine-nothing-copied = There is no image on the clipboard.
+machine-camera-gone = The camera was disconnected.
+machine-camera-busy = Another app is using the camera. Close it and try again.
+machine-camera-denied = torTalk does not have permission to use the camera.
+machine-camera-unknown = This camera's video format is not supported.

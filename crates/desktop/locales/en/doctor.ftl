@@ -1,180 +1,180 @@
-# What was looked at on this computer and in its network, for "Why do I see nobody?". The first
-# line says what is so, a second one what to do. Each text is called after what the doctor has
-# found; an $error is a sentence in English.
+# Results on the "Network diagnostics" page. The first line of a message states the result; the
+# optional second line says what to do. Ids follow the finding ids of `tortalk doctor`.
+# $error is a technical detail in English. $off_ms is a formatted duration, such as "5 minutes".
 
 doctor-node-silent =
-    torTalk does not answer
-    See whether this computer or its disk is busy.
+    torTalk is not responding
+    Check whether this computer or its disk is overloaded.
 doctor-node-fails =
-    torTalk does not say how it is
+    Could not get torTalk's status
     { $error }
 doctor-node-runs = torTalk is running
 doctor-node-older =
-    An older torTalk runs for this window, so not everything was looked at
-    End it, and start this one anew.
+    An older version of torTalk is running in the background, so some checks were skipped
+    Quit it, then restart this app.
 doctor-copies = { side-elsewhere }
 doctor-copies-before = { side-elsewhere-before }
-doctor-store-works = New messages can be stored
+doctor-store-works = New messages can be saved
 doctor-store-fails =
-    New messages cannot be stored
+    New messages cannot be saved
     { $error }
-doctor-messages-readable = torTalk can open your messages
+doctor-messages-readable = The message database can be opened
 doctor-messages-fail =
-    torTalk cannot open your messages
+    The message database cannot be opened
     { $error }
-doctor-folder-closed = Only you can look into the folder of your chats
+doctor-folder-closed = Only you can access your profile folder
 doctor-folder-open =
-    Others on this computer can look into the folder of your chats
-    Close it to them: chmod 700 '{ $dir }'
+    Other users of this computer can access your profile folder
+    To restrict access, run: chmod 700 '{ $dir }'
 doctor-disk-full =
-    Only { $free_mib } MB are free on this disk
-    Free some space.
-doctor-disk-free = { $free_mib } MB are free on this disk
-doctor-disk-unknown = It is not known how much is free on this disk
+    Only { $free_mib } MB of disk space left
+    Free up some space.
+doctor-disk-free = { $free_mib } MB of disk space available
+doctor-disk-unknown = Could not determine the free disk space
 doctor-clock-long-ago =
-    The clock says { $time }, which is long ago
-    Set it right.
+    The system clock is set to { $time }, which is far in the past
+    Set the correct date and time.
 doctor-clock-behind-stored =
-    The clock is { $off_ms } behind what was stored here
-    See whether it is right.
+    The system clock is { $off_ms } behind the latest saved data
+    Check the date and time.
 doctor-clock-certificate =
-    The clock says { $time }, and by that the certificate of { $url } does not hold
-    Set it right.
-doctor-clock-right = The clock says { $time }
+    The system clock is set to { $time }, when the certificate of { $url } is not valid
+    Set the correct date and time.
+doctor-clock-right = System clock: { $time }
 doctor-clock-behind =
-    The clock is { $off_ms } behind { $count } others
-    Set it right.
+    The system clock is { $off_ms } behind { $count } other devices
+    Set the correct date and time.
 doctor-clock-ahead =
-    The clock is { $off_ms } ahead of { $count } others
-    Set it right.
+    The system clock is { $off_ms } ahead of { $count } other devices
+    Set the correct date and time.
 doctor-clock-behind-one =
-    The clock is { $off_ms } behind the one of { $whose }
-    Set right whichever is wrong.
+    The system clock is { $off_ms } behind the clock of { $whose }
+    Correct whichever clock is wrong.
 doctor-clock-ahead-one =
-    The clock is { $off_ms } ahead of the one of { $whose }
-    Set right whichever is wrong.
+    The system clock is { $off_ms } ahead of the clock of { $whose }
+    Correct whichever clock is wrong.
 doctor-clock-of-ahead =
     The clock of { $whose } is { $off_ms } ahead
-    Tell them, or see whether yours is right.
+    Let them know, or check your own clock.
 doctor-clock-of-behind =
     The clock of { $whose } is { $off_ms } behind
-    Tell them, or see whether yours is right.
-doctor-port-open = torTalk waits for others on port { $port }
-doctor-port-free = Port { $port } is free
-doctor-port-in-use = Port { $port } is in use, so torTalk takes another one
+    Let them know, or check your own clock.
+doctor-port-open = torTalk is listening on port { $port }
+doctor-port-free = Port { $port } is available
+doctor-port-in-use = Port { $port } is in use, so torTalk uses a different port
 doctor-port-taken =
-    Another program uses port { $port }
-    End it, or choose another port in the settings.
+    Another app is using port { $port }
+    Quit that app, or choose a different port in Settings.
 doctor-port-unusable =
     torTalk cannot use port { $port }
-    Choose another one in the settings.
+    Choose a different port in Settings.
 doctor-interfaces-unknown =
-    The networks of this computer cannot be listed
+    Could not list the network interfaces
     { $error }
 doctor-interface-missing =
-    The network { $name } is not there
-    Connect it, or choose another one in the settings.
-doctor-interfaces-used = Networks in use: { $names }
+    The network interface { $name } is not available
+    Connect it, or choose a different one in Settings.
+doctor-interfaces-used = Network interfaces in use: { $names }
 doctor-interfaces-none =
-    This computer is on no network
-    Connect it to one.
+    This computer is not connected to a network
+    Connect to a network.
 doctor-interfaces-virtual =
-    This computer is on no network but { $names }, which is left out as a tunnel or a virtual one
-    Connect it to another one, or choose that one in the settings.
-doctor-firewall-lets = Connections of this computer with itself come through
+    Only tunnels or virtual interfaces are connected ({ $names }), and torTalk skips those
+    Connect to another network, or select the interface in Settings.
+doctor-firewall-lets = Test connections from this computer to itself succeed
 doctor-firewall-on =
-    { $name } on this computer lets in only what it was told to
-    So that others get through, run: { $command }
+    The firewall { $name } is on and may block incoming connections
+    To allow torTalk, run: { $command }
 doctor-firewall-blocks =
-    This computer's own firewall blocks port { $port }
-    Let TCP port { $port } in.
+    This computer's firewall blocks port { $port }
+    Allow incoming connections on TCP port { $port }.
 doctor-firewall-keeps-in =
-    This computer's own firewall lets nothing out to { $address }
-    Let TCP out.
-doctor-hidden = You have chosen that nobody can see you
-doctor-discovery-off = People are not looked for: only addresses from the settings are tried
-doctor-multicast-works = Nothing on this computer keeps people from finding each other
+    This computer's firewall blocks outgoing connections to { $address }
+    Allow outgoing TCP connections.
+doctor-hidden = Your visibility is set to Nobody
+doctor-discovery-off = Discovery is off: torTalk connects only to the addresses in Settings
+doctor-multicast-works = Nothing on this computer blocks discovery
 doctor-multicast-blocked =
-    This computer's own firewall keeps people from finding each other
-    Let UDP port { $port } in and out.
+    This computer's firewall blocks discovery of people nearby
+    Allow incoming and outgoing traffic on UDP port { $port }.
 doctor-multicast-unsent =
-    People do not find each other by themselves on { $interface }
-    Add them by invite, or enter their addresses in the settings.
+    Automatic discovery does not work on { $interface }
+    Add contacts by invite, or enter their IP addresses in Settings.
 doctor-multicast-unheard =
-    Another program keeps people from finding each other
-    See which one uses UDP port { $port }.
+    Another app is blocking discovery of people nearby
+    Check which app is using UDP port { $port }.
 doctor-multicast-lost =
-    { $address } is connected, but people do not find each other by themselves here
-    Either this network keeps them from it, or they hide. Enter addresses of people in the settings.
-doctor-neighbour-refuses = { $address } was heard, but does not answer on port { $port }
+    { $address } is connected, but automatic discovery finds nobody
+    Either this network blocks discovery, or the others are hidden. Enter their IP addresses in Settings.
+doctor-neighbour-refuses = { $address } was discovered, but does not accept connections on port { $port }
 doctor-neighbour-blocked =
-    { $address } answers, but not on port { $port }: a firewall there or here is in the way
-    Let TCP port { $port } in there, and TCP out here.
+    { $address } responds, but a firewall on that device or this one blocks port { $port }
+    Allow incoming TCP port { $port } on that device, and outgoing TCP on this one.
 doctor-neighbours-silent =
-    { $addresses } can be heard and not reached, while others can
-    Perhaps a firewall there blocks everything.
+    Discovered but unreachable: { $addresses }. Other devices can be reached
+    A firewall on those devices may be blocking all connections.
 doctor-neighbours-apart =
-    This network keeps devices apart, or their firewalls block everything
-    { $addresses } can be heard and not reached. Use another network, for example a phone's hotspot, or a relay.
+    This network isolates devices from each other, or their firewalls block all connections
+    Discovered but unreachable: { $addresses }. Use another network, such as a phone hotspot, or a relay.
 doctor-neighbours-none =
-    Nobody is heard: nobody is here, or this network keeps people from finding each other
-    You can enter the address of somebody in the settings.
-doctor-neighbours-here = Heard: { $heard } · connected: { $linked }
-doctor-relays-unknown = It is not known how it stands with your relays
-doctor-safety-on = Safety is on: what is not on this Wi-Fi is not reached
+    No devices found: either nobody is nearby, or this network blocks discovery
+    You can enter a device's IP address in Settings.
+doctor-neighbours-here = Discovered: { $heard } · connected: { $linked }
+doctor-relays-unknown = The status of your relays is unknown
+doctor-safety-on = Safety is on: nothing outside the local network can be reached
 doctor-tor-clock-ahead =
-    The clock is { $off_ms } ahead, and Tor needs it right
-    Set it right.
+    The system clock is { $off_ms } ahead, and Tor needs the correct time
+    Set the correct date and time.
 doctor-tor-clock-behind =
-    The clock is { $off_ms } behind, and Tor needs it right
-    Set it right.
+    The system clock is { $off_ms } behind, and Tor needs the correct time
+    Set the correct date and time.
 doctor-tor-clock =
-    The clock is wrong, and Tor needs it right
-    Set it right.
+    The system clock is wrong, and Tor needs the correct time
+    Set the correct date and time.
 doctor-tor-no-network =
-    Tor finds no network
-    Connect this computer to one.
+    Tor has no network connection
+    Connect this computer to a network.
 doctor-tor-blocked =
-    Tor is not reached from here, perhaps because this network blocks it
-    Get bridges at { $bridges } and enter them below Safety.
+    Cannot connect to Tor, possibly because this network blocks it
+    Get bridges at { $bridges } and add them on the Safety page.
 doctor-tor-transport =
-    A program is missing that your bridges need: { $name }
+    Your bridges need a program that is missing: { $name }
     Install it: { $command }
 doctor-tor-transport-unknown =
-    A program is missing that your bridges need
-    Install the one for { $name }.
+    Your bridges need a program that is missing
+    Install the pluggable transport for { $name }.
 doctor-tor-missing-here =
-    Tor is not on this computer
-    Get it here: { $page }
+    Tor is not installed
+    Download it from { $page }
 doctor-tor-other-program =
-    Another program stands where Tor should be, at { $socks }
-    End it, and start Tor.
+    The program listening at { $socks } is not Tor
+    Quit that program and start Tor.
 doctor-tor-silent =
-    Tor does not answer at { $socks }
-    Start it.
+    Tor is not responding at { $socks }
+    Start Tor.
 doctor-tor-unproved =
-    Nothing was reached yet through the Tor at { $socks }, and it does not say whether it works
-    Add a relay, or let torTalk use Tor's control port.
+    No connection through Tor at { $socks } has succeeded yet, and Tor does not report its status
+    Add a relay, or give torTalk access to Tor's control port.
 doctor-tor-fails =
-    Tor does not get on
+    Tor is not making progress
     { $error }
 doctor-tor-folder =
-    Another program uses the Tor of this torTalk
-    End it.
+    Another program is using this profile's Tor instance
+    Quit that program.
 doctor-tor-settings =
-    Tor cannot be used as the settings say
+    Tor cannot be used with the current settings
     { $error }
-doctor-tor-unknown = Tor does not work
-doctor-tor-works = Tor works
-doctor-tor-starting = Tor is getting ready: { $percent } %
+doctor-tor-unknown = Tor is not working
+doctor-tor-works = Tor is connected
+doctor-tor-starting = Connecting to Tor: { $percent } %
 doctor-network-not-trusted =
-    Safety is on, so nobody is looked for on { $interface }
+    Safety is on, so discovery is off on { $interface }
     Trust this network if it is yours or a friend's.
 doctor-local-relay =
-    { $url } is on some local network, where Tor does not lead
-    Trust the network that it is on, or use a relay on the internet.
+    { $url } is on a local network, which Tor cannot reach
+    Trust that network, or use a relay on the internet.
 doctor-tor-missing =
-    Tor is not on this computer
+    Tor is not installed
     Install it: { $command }
 doctor-setting-unusable =
     A setting cannot be used
@@ -186,10 +186,10 @@ doctor-settings-restart =
     Changed settings are not in use yet
     Restart torTalk to apply them.
 doctor-settings-wrong =
-    There is a mistake in the file with the settings
+    The settings file contains an error
     { $error }
 
-# By how much a clock is wrong: two of these or more.
+# Durations for $off_ms.
 doctor-minutes = { $count ->
     [one] { $count } minute
    *[other] { $count } minutes
@@ -203,5 +203,5 @@ doctor-days = { $count ->
    *[other] { $count } days
 }
 
-# Whose clock it is, where that is a relay without an address.
+# Used as $whose for a relay whose address is unknown.
 doctor-relay = a relay

@@ -1,184 +1,184 @@
-# Meeting people: the first start, adding somebody, who asks, comparing numbers.
-# { $name } is what the user calls somebody, or what a stranger calls themselves.
+# First start, adding contacts, contact requests and safety numbers.
+# $name is the user's name for a contact, or the name that a stranger has chosen.
 
-## Before a profile is open
+## Start-up screens
 
-people-start-title = What do people call you?
+people-start-title = What is your name?
 people-start-text = No account, no phone number, no internet needed.
 people-start-name = Your name
 people-start-go = Start
-# On the button while it works.
+# Button label while the profile is being created.
 people-start-busy = Starting…
-people-start-empty = Write a name, so that others know who is there.
-people-name-long = This name is too long. Make it a little shorter.
-people-name-unseen = There is a character in this name that cannot be seen. Type the name anew.
+people-start-empty = Enter a name so that others can recognise you.
+people-name-long = This name is too long.
+people-name-unseen = This name contains an invisible character. Type it again.
 
-people-choose-title = Who are you?
+people-choose-title = Choose a profile
 people-choose-text = There are several profiles on this computer.
 
-people-lock-title = Your passphrase
-people-lock-text = It opens your messages on this computer.
+people-lock-title = Enter your passphrase
+people-lock-text = It unlocks your messages on this computer.
 people-lock-field = Passphrase
-people-lock-show = Show the passphrase
-people-lock-hide = Hide the passphrase
-people-lock-go = Open
-people-lock-busy = Opening…
-people-lock-wrong = This is not the passphrase. Look whether Caps Lock is on, and try again.
+people-lock-show = Show passphrase
+people-lock-hide = Hide passphrase
+people-lock-go = Unlock
+people-lock-busy = Unlocking…
+people-lock-wrong = Wrong passphrase. Check Caps Lock and try again.
 
 people-opening = Opening…
 
-people-damaged-title = Your messages are damaged
-people-damaged-text = The file with your contacts and messages cannot be read in full any more. Who you are is safe.
-people-damaged-contacts = Contacts: { $saved } saved, { $lost } lost
-people-damaged-messages = Messages: { $saved } saved, { $lost } lost
-people-damaged-after = Your contacts are then asked for what they wrote and is lost. The damaged file is kept beside the new one.
-people-damaged-go = Go on with what is saved
-people-damaged-busy = Saving…
-people-damaged-backup = If you have a backup, put its files into the folder instead, then try again.
+people-damaged-title = Your database is damaged
+people-damaged-text = Part of the file that stores your contacts and messages cannot be read. Your identity key is intact.
+people-damaged-contacts = Contacts: { $saved } recoverable, { $lost } lost
+people-damaged-messages = Messages: { $saved } recoverable, { $lost } lost
+people-damaged-after = After the repair, torTalk asks your contacts to resend the lost messages they wrote. The damaged file is kept next to the new one.
+people-damaged-go = Repair and continue
+people-damaged-busy = Repairing…
+people-damaged-backup = If you have a backup, copy its files into the profile folder instead, then try again.
 
-people-broken-title = torTalk does not start
+people-broken-title = torTalk could not start
 people-broken-again = Try again
-people-broken-copy = Copy these words
-people-broken-folder = Show the folder
+people-broken-copy = Copy error details
+people-broken-folder = Open profile folder
 
-## Adding somebody
+## Adding a contact
 
-people-add-title = Add somebody
-# The two halves of the dialog. In small windows they are tabs.
-people-add-mine = Show yours
-people-add-theirs = Take theirs
-people-add-mine-text = Whoever scans this can say hello to you.
-# The same while no relay keeps messages for one.
-people-add-mine-near = Whoever scans this can say hello to you, as long as you are on the same Wi-Fi.
-people-add-theirs-text = Paste the invite that they sent you, or scan it.
-# Read by screen readers in place of the picture.
+people-add-title = Add contact
+# Headings of the dialog's two halves, which become tabs in a narrow window.
+people-add-mine = Your invite
+people-add-theirs = Enter an invite
+people-add-mine-text = Anyone who scans this can send you a contact request.
+# Replaces people-add-mine-text when the user has no relay.
+people-add-mine-near = Anyone who scans this can send you a contact request while you are on the same network.
+people-add-theirs-text = Paste or scan the invite you received.
+# Screen reader label of the QR code.
 people-code-name = Your invite as a QR code
-people-code-wait = One moment…
-people-code-larger = Show your QR code larger
+people-code-wait = Loading…
+people-code-larger = Enlarge QR code
 people-code-copy = Copy invite
 people-code-copied = Copied
-people-code-copy-picture = Copy picture
-people-code-save = Save picture
+people-code-copy-picture = Copy image
+people-code-save = Save image
 people-code-print = Print
 people-add-invite = Their invite
-people-add-camera = Scan with the camera
-people-add-camera-stop = Stop the camera
-people-add-camera-wait = The camera starts…
-# Read by screen readers in place of the picture.
-people-add-camera-name = What the camera sees
+people-add-camera = Scan QR code
+people-add-camera-stop = Stop camera
+people-add-camera-wait = Starting camera…
+# Screen reader label of the camera image.
+people-add-camera-name = Camera preview
 people-add-camera-text = Hold their QR code in front of the camera.
-people-add-picture = Open a picture
-people-add-clipboard = Picture from the clipboard
-people-add-reading = Reading the picture…
-people-add-nothing = There is no invite in this picture. Take one on which the whole QR code is sharp, with its white edge.
-people-add-drop-hint = You can also drop a picture on this window.
-people-add-found = This is an invite.
-people-add-found-near = This is a short invite: it works only while its owner is near.
-people-add-found-mine = This is your own invite. Send it to others, and paste here what they send you.
-people-add-found-friend = This is the invite of { $name }, who is in your list already.
-people-add-found-blocked = You have blocked the owner of this invite. Adding them lets their messages in again.
-people-add-name = What you call them
-people-add-name-hint = What you call them (can wait)
-people-add-words = A few words to them
-people-add-words-hint = A few words to them (can be empty)
-people-add-words-long = This is too long for a first hello. Write the rest when they have accepted.
-people-add-learn = They learn your name and how to reach you.
+people-add-picture = Open image
+people-add-clipboard = Paste image
+people-add-reading = Reading image…
+people-add-nothing = No invite found in this image. Use one that shows the whole QR code in focus, including its white border.
+people-add-drop-hint = You can also drag an image into this window.
+people-add-found = This invite is valid.
+people-add-found-near = This is a short invite: it works only while its owner is nearby.
+people-add-found-mine = This is your own invite. Send it to others, and paste their invite here.
+people-add-found-friend = This invite is from { $name }, who is already a contact.
+people-add-found-blocked = You have blocked the owner of this invite. Adding them unblocks them.
+people-add-name = Nickname
+people-add-name-hint = Nickname (optional)
+people-add-words = Message
+people-add-words-hint = Message (optional)
+people-add-words-long = This message is too long for a contact request. Send the rest after they accept.
+people-add-learn = They will see your name and how to reach you.
 people-add-go = Say hello
-people-add-open = Write to { $name }
-people-near-text = People nearby need no invite. You find them in the list.
-# What is in each of several pictures, below the name of its file.
-people-dropped-invite = An invite
-people-dropped-friend = { $name }, in your list already
+people-add-open = Message { $name }
+people-near-text = People nearby do not need an invite. They appear in the chat list.
+# The result for each of several dropped images, shown below its file name.
+people-dropped-invite = Invite found
+people-dropped-friend = { $name }, already a contact
 people-dropped-mine = Your own invite
-people-dropped-blocked = Somebody you have blocked
+people-dropped-blocked = Someone you have blocked
 people-dropped-nothing = No invite
-# Covers the window while somebody holds a file over it.
-people-drop = Drop a picture of a QR code here
+# Overlay shown while a file is dragged over the window.
+people-drop = Drop a QR code image here
 
-## What is wrong with a pasted invite
+## Errors in a pasted invite
 
-people-invite-none = There is no invite in this text. An invite begins with “mesh:”.
-people-invite-cut = The end of this invite is missing. Copy it again, all of it.
-people-invite-typo = There is a typing error in this invite. Copy it again, all of it.
-people-invite-behind = There is something behind the end of this invite. Copy the invite alone.
-people-invite-several = There are two different invites in this text. Copy the one you want alone.
-people-invite-newer = This invite is of a newer torTalk. Update yours to use it.
-people-invite-made-wrongly = This invite was made wrongly. Ask for a new one.
+people-invite-none = No invite found in this text. Invites start with “mesh:”.
+people-invite-cut = This invite is incomplete. Copy the whole invite again.
+people-invite-typo = This invite contains a typo. Copy the whole invite again.
+people-invite-behind = There are extra characters after this invite. Copy only the invite.
+people-invite-several = This text contains two different invites. Copy only the one you want.
+people-invite-newer = This invite needs a newer version of torTalk. Update torTalk to use it.
+people-invite-made-wrongly = This invite is invalid. Ask for a new one.
 
-## Somebody asks, or is near
+## Contact requests and people nearby
 
-people-request-head = Somebody new
-people-request-title = Somebody called “{ $name }” says hello
-people-request-title-nameless = Somebody without a name says hello
-# The start of who somebody is, as on the other device: 5742 a9e5.
-people-digits = Their torTalk number begins with { $digits }
-people-request-wordless = They wrote nothing with it.
+people-request-head = Contact request
+people-request-title = “{ $name }” wants to add you as a contact
+people-request-title-nameless = Someone without a name wants to add you as a contact
+# $digits is the start of the person's identity key, such as 5742 a9e5.
+people-digits = Their torTalk ID starts with { $digits }
+people-request-wordless = No message was included.
 people-request-accept = Accept
 people-request-ignore = Ignore
 people-request-block = Block
-people-request-learn = They do not learn whether you have seen this until you accept. Then they learn how to reach you, and you can write to each other.
-people-request-gone = They do not ask any more
-people-request-gone-text = You have decided, or it was too long ago. They can ask again.
+people-request-learn = They will not know you have seen this request until you accept. If you accept, they will see how to reach you, and you can message each other.
+people-request-gone = This request is no longer available
+people-request-gone-text = You have already answered it, or it has expired. They can send a new one.
 people-request-blocked = Blocked
-people-request-blocked-text = Nothing that they write reaches you, and they cannot ask again.
-people-request-unblock = Let them ask again
+people-request-blocked-text = You will not receive messages or contact requests from them.
+people-request-unblock = Unblock
 
-# Somebody uses the name of a contact. { $name } is that contact's name.
-people-namesake = This is not the { $name } in your list
-people-namesake-text = Anybody can take this name. Do they say that they are { $name } with a new device? Then call { $name } or go there, and ask, before you accept.
-people-namesake-verified = You have compared numbers with { $name }, and this is somebody else. Do they say that they are { $name } with a new device? Then call { $name } or go there, and ask, before you accept.
+# Warning when a stranger uses the name of a contact. $name is that contact's name.
+people-namesake = This is not your contact { $name }
+people-namesake-text = Anyone can use this name. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
+people-namesake-verified = You have verified your safety number with { $name }, and this is someone else. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
 
-people-hello-title = “{ $name }” is near
-people-hello-title-nameless = Somebody without a name is near
-people-hello-wants = “{ $name }” is near and has added you
-people-hello-wants-nameless = Somebody without a name is near and has added you
-people-hello-learn = They learn your name and how to reach you, and decide whether they accept.
-people-hello-accept-learn = They learn how to reach you, and you can write to each other.
-people-hello-gone = They are not near any more
-people-hello-gone-text = When they come back, you find them in the list.
+people-hello-title = “{ $name }” is nearby
+people-hello-title-nameless = Someone without a name is nearby
+people-hello-wants = “{ $name }” is nearby and has added you
+people-hello-wants-nameless = Someone without a name is nearby and has added you
+people-hello-learn = They will see your name and how to reach you, and can choose whether to accept.
+people-hello-accept-learn = They will see how to reach you, and you can message each other.
+people-hello-gone = They are no longer nearby
+people-hello-gone-text = They will appear in the chat list when they return.
 
-## Comparing numbers
+## Verifying a safety number
 
-people-verify-title = Is this really { $name }?
-people-verify-text = Sit together or call, and read these numbers to each other. Both of you see the same ones.
-people-verify-wait = One moment…
-people-verify-same = They are the same
-people-verify-differ = They differ
-people-verify-why = If they differ, this is not { $name }, or { $name } has somebody else in place of you.
-people-verify-done = You have compared them before, and they were the same.
-people-differ-title = Read one line again
-people-differ-text = A slip of the tongue is more likely than anything else.
-people-differ-then = Do they differ again? Then one of you has the invite of somebody else. Write nothing that only { $name } may know.
-people-differ-do = Block this contact. Then add each other anew, each from the screen of the other.
+people-verify-title = Verify safety number with { $name }
+people-verify-text = Compare these numbers in person or on a call. You should both see the same numbers.
+people-verify-wait = Loading…
+people-verify-same = They match
+people-verify-differ = They do not match
+people-verify-why = If they do not match, either this is not { $name }, or { $name } has added someone else instead of you.
+people-verify-done = You have already verified this safety number.
+people-differ-title = Check the numbers again
+people-differ-text = Most likely, a digit was misread.
+people-differ-then = If they still do not match, one of you has used someone else's invite. Do not send anything that only { $name } should know.
+people-differ-do = Block this contact, then add each other again directly from each other's screens.
 people-differ-again = Compare again
 people-differ-block = Block this contact
 
-## Changing a contact
+## Renaming, removing and blocking a contact
 
-people-rename-title = What do you call { $name }?
+people-rename-title = Rename { $name }
 people-rename-text = Only you see this name.
 people-rename-field = Name
 people-rename-go = Rename
-people-rename-empty = Write a name.
-people-rename-twice = Somebody else in your list is called so, too.
+people-rename-empty = Enter a name.
+people-rename-twice = Another contact already has this name.
 
 people-remove-title = Remove { $name }?
-people-remove-talk = You cannot write to each other any more, unless you add { $name } again. They can ask you to.
+people-remove-talk = You will not be able to message each other unless you add { $name } again. They can send you a new contact request.
 people-remove-waiting = Undelivered messages are cancelled. One that a relay or a contact already has may still arrive.
-people-remove-told = They are not told. What they know of how to reach you does not work any more.
-people-remove-kept = Your messages stay on both devices. When you add { $name } again, they are here again.
+people-remove-told = They will not be notified. The details they use to reach you will stop working.
+people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again.
 people-remove-go = Remove { $name }
 
 people-block-title = Block { $name }?
-people-block-in = Nothing that { $name } writes reaches you, and you cannot write to { $name }.
-people-block-told = They are not told, but can notice that nothing arrives.
-people-block-kept = Your messages stay. You can unblock { $name } at any time; what they write until then can still come.
+people-block-in = You will not receive messages from { $name }, and you cannot message { $name }.
+people-block-told = They will not be notified, but may notice that their messages are not delivered.
+people-block-kept = The chat history is kept. You can unblock { $name } at any time; messages sent while blocked may then still arrive.
 people-block-go = Block { $name }
 
 ## The recovery sheet
 
 people-sheet-title = Your recovery sheet
-people-sheet-text = Print it, save it or write it down, and keep it apart from this computer. Anyone who has it can take your place. It is not shown again.
+people-sheet-text = Print it, save it or write it down, and keep it away from this computer. Anyone who has it can take over your identity. It will not be shown again.
 people-sheet-pending = Nothing changes until you confirm.
 people-sheet-confirm = I have stored it safely
 

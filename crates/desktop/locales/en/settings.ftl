@@ -1,258 +1,267 @@
-# Settings, "Why do I see nobody?", and what others made.
+# Settings, the Safety page, network diagnostics and licences.
+# An id ending in -means is the description below a setting. An id ending in -also holds extra
+# search keywords for the command palette, which are not displayed.
 
 settings-save = Save
 
-# Above everything, while something that was changed does not hold yet.
-settings-restart = Some of this holds as soon as torTalk has started anew.
-settings-restart-now = Start torTalk anew
-settings-restart-other = Another program runs torTalk for this window. Some of this holds as soon as that program is started anew.
+# Banner shown while a changed setting needs a restart.
+settings-restart = Some changes take effect after a restart.
+settings-restart-now = Restart torTalk
+settings-restart-other = Another torTalk process is running this profile. Some changes take effect when that process is restarted.
 
 settings-name = Your name
-settings-name-means = People see this name and these colours
-settings-name-long = This is too long for a name
-settings-name-letters = There is a letter in it that nobody can see
+settings-name-means = Others see this name and avatar
+settings-name-long = This name is too long
+settings-name-letters = This name contains an invisible character
 settings-no-name = No name yet
 
-settings-people = People
-settings-visible = Who can see me here
-# Other words by which somebody may look for this; they are not shown.
-settings-visible-also = hide hidden invisible privacy visible
+settings-people = Privacy
+settings-visible = Who can see me nearby
+settings-visible-also = hide hidden invisible privacy visible visibility
 settings-visible-everyone = Everybody
 settings-visible-contacts = Contacts
 settings-visible-nobody = Nobody
-settings-visible-everyone-means = Everybody with torTalk on this Wi-Fi sees your name.
-settings-visible-contacts-means = Only contacts see who you are. Others can see that torTalk runs on this computer.
-settings-visible-nobody-means = Nobody on this Wi-Fi finds you, and you find nobody.
-settings-visible-untrusted = Safety is on and no network here is trusted, so nobody nearby sees you now.
-settings-carry = Take messages along for friends
-settings-carry-means = They are sealed: you cannot read them. { $count ->
-    [0] You have none with you now.
-    [one] You have one with you now.
-   *[other] You have { $count } with you now.
+settings-visible-everyone-means = Everybody using torTalk on this network can see your name.
+settings-visible-contacts-means = Only contacts can see who you are. Others can see that this computer runs torTalk.
+settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them.
+settings-visible-untrusted = Safety is on and this network is not trusted, so nobody nearby can see you now.
+settings-carry = Carry messages for contacts
+settings-carry-means = Store encrypted messages and forward them when the recipient is reachable. You cannot read them. { $count ->
+    [0] None are stored now.
+    [one] { $count } is stored now.
+   *[other] { $count } are stored now.
 }
 settings-read = Read receipts
 settings-read-on = Contacts see when you have read their messages.
 settings-read-off = Contacts see that a message arrived, but not that you read it.
-settings-blocked = Blocked people
+settings-blocked = Blocked users
 settings-blocked-means = { $count ->
-    [0] Nobody
-    [one] One person, whose messages do not come in
-   *[other] { $count } people, whose messages do not come in
+    [0] None
+    [one] { $count } person cannot message you
+   *[other] { $count } people cannot message you
 }
 settings-unblock = Unblock
 
-settings-computer = This computer
-settings-theme = Look
-settings-theme-also = theme colours dark light night
-settings-theme-system = As the system
+settings-computer = General
+settings-theme = Theme
+settings-theme-also = appearance look colours colors dark light night
+settings-theme-system = System default
 settings-theme-light = Light
 settings-theme-dark = Dark
 settings-animations = Animations
 settings-animations-also = motion movement effects reduce
-settings-animations-system = As the system
+settings-animations-system = System default
 settings-animations-on = On
 settings-animations-off = Off
-settings-size = Size
-settings-size-also = zoom scale larger smaller text
-settings-size-means = Ctrl + and Ctrl − do it, too.
+settings-size = Zoom level
+settings-size-also = size scale larger smaller text font
+settings-size-means = You can also press Ctrl + and Ctrl −.
 settings-language = Language
-settings-language-system = As the system
+settings-language-system = System default
 settings-clock = Time format
 settings-clock-system = System default
 settings-clock-12 = 12-hour
 settings-clock-24 = 24-hour
 settings-notifications = Notifications
 settings-notifications-also = sound bell alert message
-settings-notifications-means = What others can see who look at your screen.
-settings-notifications-all = Who and what
-settings-notifications-names = Only who wrote
-settings-notifications-hidden = No names
-settings-notifications-off = None
-settings-autostart = Start with the computer
-settings-background = Go on when the window is closed
-settings-background-means = Messages come in, and you take some along for friends.
+settings-notifications-means = Anyone who can see your screen can read them.
+settings-notifications-all = Name and message
+settings-notifications-names = Name only
+settings-notifications-hidden = No name or message
+settings-notifications-off = Off
+settings-autostart = Open at login
+settings-background = Keep running in the background
+settings-background-means = Keep receiving and carrying messages when the window is closed.
 
 settings-passphrase = Passphrase
 settings-passphrase-also = password lock protect encrypt
 settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
-settings-passphrase-other = Another program has this profile open. Quit it to change the passphrase or to lock torTalk.
+settings-passphrase-other = Another torTalk process is running this profile. Quit it to change the passphrase or to lock torTalk.
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…
-settings-passphrase-old = The passphrase that holds now
+settings-passphrase-old = Current passphrase
 settings-passphrase-new = New passphrase
-settings-passphrase-again = The same again
-settings-passphrase-differs = The two differ
-settings-passphrase-weak = Easy to guess. A few words that have nothing to do with each other are better.
-settings-passphrase-fair = Hard to guess. One more word makes it safe.
+settings-passphrase-again = Confirm passphrase
+settings-passphrase-differs = The passphrases do not match
+settings-passphrase-weak = Easy to guess. Use several unrelated words.
+settings-passphrase-fair = Hard to guess. Add another word to make it stronger.
 settings-passphrase-strong = Very hard to guess
-settings-passphrase-lost = If you forget it, nobody can open your chats again.
+settings-passphrase-lost = If you forget it, your chats cannot be recovered.
 settings-passphrase-removing = Without a passphrase, anyone with this computer can read your chats.
 settings-passphrase-set-now = Set passphrase
 settings-passphrase-change-now = Change passphrase
 settings-passphrase-remove = Remove passphrase
-# Leads to the button that removes it.
-settings-passphrase-remove-it = Remove it…
+# Opens the confirmation for removing the passphrase.
+settings-passphrase-remove-it = Remove…
 settings-passphrase-show = Show
 settings-passphrase-hide = Hide
 settings-lock = Lock
 settings-lock-now = Lock now
 settings-lock-means = Nothing is sent or received until you enter the passphrase again.
 
-settings-recovery-title = Lost or stolen
+settings-recovery-title = Recovery
 settings-recovery = Recovery code
 settings-recovery-also = lost stolen sheet paper key backup new device
-settings-recovery-none = On paper, it proves to your contacts that you are you when this computer is lost or stolen. You have none yet.
-settings-recovery-there = You have one. Keep the paper where nobody finds it, and not with this computer.
-settings-recovery-other = Another program runs torTalk for this window. End it first.
-settings-recovery-make = Make one
-settings-recovery-another = Make another…
-settings-recovery-another-means = Contacts who know the first one believe no other. Make another one only if the paper is gone: it is good for people whom you add from now on.
-settings-recovery-another-now = Make another one
+settings-recovery-none = Not created yet. It proves your identity to your contacts if this computer is lost or stolen.
+settings-recovery-there = Created. Keep the recovery sheet in a safe place, away from this computer.
+settings-recovery-other = Another torTalk process is running this profile. Quit it first.
+settings-recovery-make = Create
+settings-recovery-another = Replace…
+settings-recovery-another-means = Contacts who know your first code will not accept a new one, so it works only for contacts you add from now on. Replace the code only if you have lost the recovery sheet.
+settings-recovery-another-now = Create new code
 settings-recovery-code = Recovery code
-settings-recovery-address = My address
-settings-recovery-begin = What to do…
-settings-recovery-group = Look at group { $group } again
-settings-recovery-wrong = Compare all groups with your paper
-settings-stolen = Somebody else can write as me
-settings-stolen-means = This computer was in other hands, or somebody has a copy of your profile.
-settings-stolen-none = Nothing proves to your contacts that you are you. Tell each of them yourself, and begin with a new profile.
-settings-stolen-text = You get a new address and a new recovery code. Contacts and chats stay. Your contacts follow you by themselves, and refuse whoever comes with the old key. Type the code from your paper.
-settings-stolen-now = Lock the other one out
-# Contacts with an older torTalk read this as a message.
-settings-stolen-greeting = My old key is in other hands. This is my new one.
-settings-lost = I have lost another device
-settings-lost-means = The contacts whom you had there recognise you here.
-settings-lost-text = Type what stands on the paper of the lost device. Then add your contacts by their invites, or meet them.
-settings-lost-address = Address on the paper
-settings-lost-now = Let them recognise me
+settings-recovery-address = Your invite
+settings-recovery-begin = Recover…
+# The recovery code is written in groups of characters; $group is the position of one.
+settings-recovery-group = Check group { $group } of the code
+settings-recovery-wrong = Check the whole code against your recovery sheet
+settings-stolen = My key was stolen
+settings-stolen-means = Someone had access to this computer or has a copy of your profile, and could impersonate you.
+settings-stolen-none = Without a recovery code you cannot prove your identity to your contacts. Warn each of them yourself, and create a new profile.
+settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Your contacts switch to the new key automatically and reject the old one. Enter the code from your recovery sheet.
+settings-stolen-now = Replace my key
+# Sent to contacts; older versions of torTalk display it as a message.
+settings-stolen-greeting = My old key was stolen. This is my new one.
+settings-lost = I lost another device
+settings-lost-means = Let the contacts you had on that device recognise you on this one.
+settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, by invite or nearby.
+settings-lost-address = Invite on the sheet (mesh:…)
+settings-lost-now = Recover identity
 
-settings-further = Further away
+settings-further = Relays and connectivity
 settings-relays = Relays
 settings-relays-also = server internet
-settings-relays-none = They keep your messages until people come back. You have none yet.
-settings-relays-means = They keep your messages until people come back. { $count ->
-    [0] None is reachable now.
-    [one] One is reachable now.
-   *[other] { $count } are reachable now.
+settings-relays-none = Relays store messages until the recipient is online. You have not added any.
+settings-relays-means = Relays store messages until the recipient is online. { $count ->
+    [0] None is connected.
+    [one] { $count } is connected.
+   *[other] { $count } are connected.
 }
-settings-relays-most = Four relays are the most.
-settings-relay-address = Address of a relay
-settings-relay-wrong = Write it like this: https://relay.example:8443
-settings-relay-plain = Others could listen on the way there. Write https://, or allow it below.
-settings-relay-twice = You have this relay already
+settings-relays-most = You can add up to four relays.
+settings-relay-address = Relay address
+settings-relay-wrong = Enter an address like https://relay.example:8443
+settings-relay-plain = This address is not encrypted. Use https://, or allow an unencrypted connection below.
+settings-relay-twice = This relay has already been added
 settings-relay-add = Add
 settings-relay-remove = Remove { $url }
-# The relay showed this key when it was first reached, and has to have it ever after.
-settings-relay-key = Remembered by its key { $key }…
-settings-relay-insecure = Others may listen on the way to it
+# The key that the relay presented on first contact and must present from then on.
+settings-relay-key = Pinned key: { $key }…
+settings-relay-insecure = Unencrypted connection allowed
 settings-relay-open = Allow an unencrypted connection
-settings-relay-open-means = Others on the network see that you use this relay, but not what you write.
-# how: how it stands with a relay that came with somebody's invite
-settings-relay-adopted = { $how }. It came with an invite.
-settings-relay-up = Reachable
-settings-relay-connecting = Looking for it
-settings-relay-safety = It has no valid certificate, so it is not used while Safety is on
-settings-relay-no-tor = Reached through Tor only, which does not work now
-settings-relay-not-dialled = Reached through Tor only, which is used with Safety on, or for relays that you added yourself
-settings-relay-refused = No relay runs there at the moment
-settings-relay-silent = No answer
-settings-relay-no-way = There is no way to it from this network
-settings-relay-no-address = Nobody knows this address. See whether it is written correctly.
+settings-relay-open-means = Others on the network can see that you use this relay, but cannot read your messages.
+# $how is one of the relay states below.
+settings-relay-adopted = { $how }. Added from an invite.
+settings-relay-up = Connected
+settings-relay-connecting = Connecting…
+settings-relay-safety = Not used while Safety is on, because it has no valid certificate
+settings-relay-no-tor = Reachable only through Tor, which is not connected
+settings-relay-not-dialled = Reachable only through Tor. Turn Safety on, or add this relay yourself
+settings-relay-refused = Connection refused: no relay is running at this address
+settings-relay-silent = Not responding
+settings-relay-no-way = Not reachable from this network
+settings-relay-no-address = Address not found. Check the spelling.
 settings-relay-unreachable = Not reachable
-settings-relay-other-key = It has another key than before. Ask who runs it before you trust it.
-settings-relay-no-relay = What answers there is no relay
-settings-relay-not-private = Others could listen on the way, so it is not used
-settings-relay-clock = This computer's clock is wrong, so its certificate cannot be judged. Set the clock right.
-settings-relay-expired = Its certificate has run out. See whether this computer's clock is right; if it is, ask who runs it to renew the certificate.
-settings-relay-not-yet-valid = Its certificate does not hold yet. Ask who runs it to see whether its clock is right.
-settings-relay-other-name = Its certificate is for another name. Write the address exactly as who runs it gave it.
-settings-relay-unknown-issuer = Nobody whom this computer trusts stands for its certificate. Ask who runs it for another one, or for its onion address.
-settings-relay-no-tls = It does not encrypt the way, so others could listen. See whether the address is right, or ask who runs it for its onion address.
-settings-relay-other-tls = Its encryption is too old. Ask who runs it to update it.
-settings-relay-in-the-clear = With http:// others could listen on the way, so it is not used. Write https:// if it has a certificate.
-settings-relay-no-authorities = This computer trusts no certificates at all. Install them, often as the package ca-certificates.
-settings-relay-full = It takes no more people. Use another relay, or ask who runs it
-# The page about Safety: what Tor does, and which way each connection goes.
-settings-ways = Which way connections go
-settings-way-onion = Through Tor, hidden on both sides
-settings-way-tor = Through Tor
-settings-way-network = On this Wi-Fi
-settings-way-direct = Over the open internet, where others see where you are
-settings-way-other = Another way
-# $way is one of the ways above.
-settings-way-down = Not connected. { $way }
-settings-other-ways = Take other ways through Tor
-settings-tor-off = Not used now
-settings-tor-starting = Getting ready · { $percent } %
-settings-tor-private = Works, started by torTalk
-settings-tor-running = Works, at { $at }
-settings-tor-fails = Not connected
-# Whether contacts can link with one through Tor.
-settings-service = Without a relay
-settings-service-up = Contacts reach you through Tor.
-settings-service-soon = Contacts will reach you through Tor soon.
-settings-service-relays = Contacts reach you through relays only: this Tor offers no more.
-settings-last-error = What went wrong last
-settings-networks = Networks
-settings-networks-means = With Safety on, people on the same Wi-Fi find you, and you them, only where you trust it.
-# $name is an interface, such as wlan0.
-settings-trust = Trust { $name }
-# Ways into Tor that are in no public list.
-settings-bridges = Bridges
-settings-bridges-means = Ways into Tor for networks that block it. Get some at { $page } and paste them here.
-settings-bridge-wrong = There is no bridge in this. One has an address in it, such as 192.0.2.7:443
+settings-relay-other-key = The relay's key has changed. Check with its operator before you trust it.
+settings-relay-no-relay = The server at this address is not a relay
+settings-relay-not-private = Not used, because the connection is not secure
+settings-relay-clock = Its certificate cannot be checked because this computer's clock is wrong. Set the correct date and time.
+settings-relay-expired = Its certificate has expired. If this computer's clock is correct, ask the operator to renew the certificate.
+settings-relay-not-yet-valid = Its certificate is not valid yet. Ask the operator to check the relay's clock.
+settings-relay-other-name = Its certificate is for a different host name. Enter the address exactly as the operator gave it.
+settings-relay-unknown-issuer = Its certificate is not from a trusted authority. Ask the operator for a trusted certificate or an onion address.
+settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address.
+settings-relay-other-tls = Its TLS version is too old. Ask the operator to update it.
+settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
+settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).
+settings-relay-full = This relay is full. Use another one, or contact its operator
 
-settings-more-means = Port, networks, addresses of people
+## The Safety page
+
+settings-ways = Connections
+settings-way-onion = Through Tor, both IP addresses hidden
+settings-way-tor = Through Tor
+settings-way-network = On the local network
+settings-way-direct = Direct over the internet, IP address visible
+settings-way-other = Other route
+# $way is one of the routes above.
+settings-way-down = Not connected. { $way }
+settings-other-ways = Use new Tor circuits
+settings-tor-off = Not in use
+settings-tor-starting = Connecting · { $percent } %
+settings-tor-private = Connected, started by torTalk
+settings-tor-running = Connected, using Tor at { $at }
+settings-tor-fails = Not connected
+# Whether contacts can connect to the user's onion service.
+settings-service = Connections without a relay
+settings-service-up = Contacts can reach you through Tor.
+settings-service-soon = Contacts will be able to reach you through Tor soon.
+settings-service-relays = Contacts can reach you only through relays: this Tor instance does not let torTalk host an onion service.
+settings-last-error = Last error
+settings-networks = Trusted networks
+settings-networks-means = With Safety on, you and people nearby can find each other only on networks that you trust.
+# $name is a network interface, such as wlan0.
+settings-trust = Trust { $name }
+# Bridges are unlisted entry points to the Tor network. Use Tor Browser's term.
+settings-bridges = Bridges
+settings-bridges-means = Bridges connect you to Tor on networks that block it. Get bridges at { $page } and paste them here.
+settings-bridge-wrong = No bridge found. A bridge line contains an address such as 192.0.2.7:443
+
+## Advanced settings
+
+settings-advanced = Advanced
+settings-more-means = Port, network interfaces, fixed IP addresses
 settings-port = Port
-settings-port-any = Any that is free
-settings-port-means = torTalk listens on port { $port }.
+settings-port-any = Automatic
+settings-port-means = torTalk is listening on port { $port }.
 settings-port-none = torTalk is not listening on any port.
-settings-port-wrong = A port is a number from 1024 to 65535
-settings-interfaces = Use every network that fits
-settings-interfaces-on = All networks except tunnels and virtual ones are used.
-settings-interfaces-off = Only the networks selected below are used.
-settings-interface-gone = Not there at the moment
-settings-peers = People at a fixed address
-settings-peers-means = For a network on which people do not find each other by themselves.
+settings-port-wrong = Enter a port from 1024 to 65535
+settings-interfaces = Choose network interfaces automatically
+settings-interfaces-on = All interfaces except tunnels and virtual ones are used.
+settings-interfaces-off = Only the interfaces selected below are used.
+settings-interface-gone = Currently unavailable
+settings-peers = Connect by IP address
+settings-peers-means = For networks where automatic discovery does not work.
 settings-peer-address = Address and port
-settings-peer-wrong = Write it like this: 192.168.1.7:45454
+settings-peer-wrong = Enter an address like 192.168.1.7:45454
 settings-peer-add = Add
 settings-peer-remove = Remove { $address }
-settings-hello = Let strangers know that their hello came
-settings-hello-on = Strangers see that their request arrived.
-settings-hello-off = Strangers get no receipt until you accept.
+settings-hello = Delivery receipts for contact requests
+settings-hello-on = Senders see that their request arrived.
+settings-hello-off = Senders get no receipt until you accept.
 
 settings-about = About
-settings-folder = Where your chats are
-settings-folder-show = Show
+settings-folder = Profile folder
+settings-folder-show = Open
 settings-version = Version { $version }
-settings-credits = What others made
-settings-credits-own = torTalk is free under this licence or the other, as you like
-settings-credits-others = Fonts and pictures
-settings-credits-parts = Parts that others wrote
+settings-credits = Licences
+settings-credits-own = torTalk is free software, under either of these licences
+settings-credits-others = Fonts and icons
+settings-credits-parts = Third-party libraries
 
-settings-network = Why do I see nobody?
-settings-network-looking = Looking around
-settings-network-again = Look again
-settings-network-add = Add somebody by invite
-settings-network-looked = What was looked at, just now
+## Network diagnostics
+
+settings-network = Network diagnostics
+settings-network-looking = Checking…
+settings-network-again = Check again
+settings-network-add = Add contact by invite
+settings-network-looked = Results of the last check
 settings-network-people = { $count ->
-    [one] You see one person
-   *[other] You see { $count } people
+    [one] Connected to { $count } person
+   *[other] Connected to { $count } people
 }
-settings-network-fine = Nothing on this computer or its network is in the way.
-settings-network-nobody = Nobody else is here
-settings-network-alone = Nothing is in the way. Whoever opens torTalk on this Wi-Fi appears by themselves.
-settings-network-now = Right now
-settings-network-friends = Contacts who are here
-settings-network-no-friend = Nobody at the moment
+settings-network-fine = No problems were found on this computer or its network.
+settings-network-nobody = Nobody found nearby
+settings-network-alone = No problems were found. People who open torTalk on this network appear automatically.
+settings-network-now = Current status
+settings-network-friends = Connected contacts
+settings-network-no-friend = None
 settings-network-strangers = { $count ->
-    [0] No other people are here
-    [one] One more person is here
-   *[other] { $count } more people are here
+    [0] No other people nearby
+    [one] { $count } other person nearby
+   *[other] { $count } other people nearby
 }
-settings-network-relays = { $up } of { $all } can be reached
+settings-network-relays = { $up } of { $all } connected
 settings-network-carried = { $count ->
     [0] You carry nothing for others
     [one] You carry one message for others

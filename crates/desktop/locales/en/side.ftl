@@ -1,127 +1,127 @@
-# The list of people, its search, and Safety at its foot.
+# The sidebar (chat list, search, Safety switch), the command palette and keyboard shortcuts.
 
-# Opens the dialog with the own invite.
-side-add = Add somebody
+# Opens the dialog for exchanging invites.
+side-add = Add contact
 side-profile = Your profile
-# Somebody whose name is not known (yet).
-side-somebody = Somebody new
+# Shown in place of a name that is not known.
+side-somebody = Unknown person
 
-# Below the name of somebody who asks to be a contact; names one thing they do.
-side-says-hello = Says hello
-# A row that shows the others who ask, when clicked.
+# Subtitle of a contact request in the chat list.
+side-says-hello = Contact request
+# Row that expands the remaining contact requests.
 side-ask-more = { $count ->
-    [one] One more says hello
-   *[other] { $count } more say hello
+    [one] { $count } more request
+   *[other] { $count } more requests
 }
 
-# Below a name: what was begun and not sent. The text follows.
+# Prefix of the preview of a draft.
 side-draft = Draft:
-# Below a name: what could not be sent. The text follows.
+# Prefix of the preview of a message that could not be sent.
 side-unsent = Not sent:
-# Below a name, in place of a message.
-side-needs-update = Needs a newer torTalk
-side-nothing-yet = Nothing written yet
-# They have not accepted us as a contact yet.
-side-not-accepted = Has not answered yet
+# Shown in place of the message preview.
+side-needs-update = Needs a newer version of torTalk
+side-nothing-yet = No messages yet
+# The contact has not accepted the user's request yet.
+side-not-accepted = Request pending
 
-# What a screen reader says of a row besides name, message and time.
+# Screen reader additions to a row's name, preview and time.
 side-unread = { $count ->
-    [one] one new message
-   *[other] { $count } new messages
+    [one] { $count } unread message
+   *[other] { $count } unread messages
 }
 side-muted = muted
-side-here = nearby now
-side-verified = numbers compared
-side-asks = asks to be a contact
+side-here = connected
+side-verified = verified
+side-asks = contact request
 
-# Heading above people on the same network who are no contacts.
+# Heading above people on the local network who are not contacts.
 side-nearby = Nearby
-# Opens a page on which one writes to somebody nearby.
+# Opens the page for sending a contact request to a person nearby.
 side-say-hello = Say hello
 side-add-back = Add contact
-side-nobody-near = Nobody else at the moment
-side-looking = Looking around on this Wi-Fi. Whoever opens torTalk appears here.
-# The own setting is that nobody may see one.
-side-hidden = You have chosen that nobody can see you, so nobody appears here.
-side-change = Change it
-side-why-nobody = Why do I see nobody?
-# At the foot of a long list; a click leads to them.
+side-nobody-near = Nobody else nearby
+side-looking = Searching this network. People who open torTalk appear here.
+# Shown while visibility is set to "Nobody".
+side-hidden = Your visibility is set to Nobody, so people nearby are not shown.
+side-change = Change visibility
+side-why-nobody = Network diagnostics
+# Button at the bottom of a long chat list; scrolls to the people nearby.
 side-near-below = { $count ->
-    [one] One new person nearby
+    [one] { $count } new person nearby
    *[other] { $count } new people nearby
 }
 
-# Headings of what was found.
+# Search results.
 side-people = People
 side-messages = Messages
-side-searching = Looking through your messages
-side-nothing-found = No message has these words
-side-nobody-found = Nobody of that name
-# In front of a message that was found and that one wrote.
+side-searching = Searching messages…
+side-nothing-found = No messages found
+side-nobody-found = No people found
+# Prefix of a search result that the user wrote.
 side-you = You:
 
-# The menu of a conversation.
-side-menu = What to do with { $name }
-side-really = Is this really { $name }?
+# Context menu of a chat. side-menu is its screen reader label.
+side-menu = Options for { $name }
+side-really = Verify { $name }
 side-rename = Rename
 side-mute = Mute
-side-unmute = Make a sound again
+side-unmute = Unmute
 side-block = Block…
 side-remove = Remove from contacts…
 
-# The switch that keeps everything that leaves the local network within Tor.
+# Safety is the mode that routes all traffic leaving the local network through Tor.
+# The status lines below it have room for about 32 characters.
 side-safety = Safety
 side-safety-off = Off · relays see your IP address
 side-safety-idle = Off · Tor is not used
-side-safety-starting = Nothing leaves yet · { $percent } %
-side-safety-on = On · location hidden from relays
+side-safety-starting = Sending paused · Tor { $percent } %
+side-safety-on = On · IP hidden from relays
 side-safety-local = No Tor · local network only
-side-safety-later = Not yet · start torTalk anew
+side-safety-later = Not on yet · restart needed
 side-safety-failed = No Tor · nothing is sent
 
 side-safety-off-means = Safety sends everything that leaves your local network through Tor, which hides your IP address from relays and contacts. Messages take longer, and people nearby are found only on networks that you trust.
-# Tor is a name: the network that hides from where somebody comes.
-side-safety-on-means = Everything that goes beyond this Wi-Fi goes through Tor, which hides from where it comes.
-side-safety-later-means = Another program runs torTalk for this window. Safety holds as soon as that program is started anew.
-side-safety-starting-means = Nothing leaves this Wi-Fi until Tor is ready.
+# Tor is the name of the anonymity network; do not translate it.
+side-safety-on-means = Everything that leaves your local network goes through Tor, which hides your IP address.
+side-safety-later-means = Another torTalk process is running this profile. Safety takes effect when that process is restarted.
+side-safety-starting-means = Nothing leaves your local network until Tor is ready.
 side-safety-no-tor = Tor is not connected
 side-safety-turn-off = Turn off
 side-safety-turn-on = Turn on
-side-safety-turning-on = Not on yet · one moment
-side-safety-turning-off = Turning off · one moment
-side-safety-turning-on-means = Connections that could show where you are get closed first.
-side-safety-turning-off-means = It still holds. As soon as it is off, relays see from where you reach them.
-side-safety-failed-means = Nothing leaves this Wi-Fi until Tor works.
+side-safety-turning-on = Not on yet · please wait
+side-safety-turning-off = Turning off · please wait
+side-safety-turning-on-means = Closing the connections that could reveal your IP address.
+side-safety-turning-off-means = Safety is still on. Once it is off, relays can see your IP address.
+side-safety-failed-means = Nothing leaves your local network until Tor is connected.
 side-safety-details = Details
-side-untrusted = Safety is on, so nobody is looked for on a Wi-Fi that you do not trust.
-side-trust = Trust this Wi-Fi
+side-untrusted = Safety is on, so torTalk does not look for people on untrusted networks.
+side-trust = Trust this network
 
-# Ctrl K: a field in which one types whom or what one looks for.
-side-palette = Who or what?
-side-palette-nothing = Nobody and nothing of that name
+# The command palette (Ctrl K), which searches people, commands and settings.
+side-palette = Search people, commands and settings
+side-palette-nothing = No results
 side-palette-safety-on = Turn Safety on
 side-palette-safety-off = Turn Safety off
 side-palette-copy-invite = Copy my invite
-side-palette-quit = End torTalk
+side-palette-quit = Quit torTalk
 
-# The list of keys, and what each of them does.
-side-keys = Keys
-side-keys-find = Find somebody or something to do
-side-keys-search = Search in this conversation
-side-keys-next = The conversation above, below
-side-keys-first = The first nine conversations
+# The list of keyboard shortcuts.
+side-keys = Keyboard shortcuts
+side-keys-find = Search people, commands and settings
+side-keys-search = Search in chat
+side-keys-next = Previous or next chat
+side-keys-first = Go to chat 1 to 9
 side-keys-send = Send
-side-keys-line = Begin a new line
-# In an empty field.
-side-keys-again = In an empty field: the last message that did not go out
-side-keys-through = Go through everything
-side-keys-close = Close what is open, then go back
-side-keys-size = Larger, smaller, 100 %
-side-keys-this = This list
+side-keys-line = New line
+side-keys-again = Edit the last unsent message (in an empty message field)
+side-keys-through = Next or previous control
+side-keys-close = Close or go back
+side-keys-size = Zoom in, zoom out, reset zoom
+side-keys-this = Show keyboard shortcuts
 
-# Above everything, while two computers share one profile.
-side-elsewhere = Your torTalk is in use on another computer, too. Each message reaches only one of them: quit torTalk on one.
-side-elsewhere-before = Your torTalk was in use on another computer, or an older copy of it was put back. Use it on one computer only: each message reaches just one.
+# Banners at the top of the window.
+side-elsewhere = This profile is also in use on another computer. Each message reaches only one of them, so quit torTalk on one.
+side-elsewhere-before = This profile was used on another computer, or restored from an older copy. Use it on one computer only: each message reaches just one.
 side-drafts-unsaved = Your drafts are too long to be saved and will be lost when you quit. Send or shorten some of them.
 side-key-change = Encrypting your chats with a new key: { $percent } %
 side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.

@@ -1,78 +1,77 @@
-# A conversation: its header, its messages, the field to write in, and where a message is.
+# The chat view: header, messages, message field and delivery details.
 
-# What stands under somebody's name.
-talk-here = Here now
+# Status line below the contact's name. "Away" means that there is no direct connection.
+talk-here = Connected
 talk-away-friends = Away · messages wait for them or a mutual contact
-# A relay is a computer that keeps messages until people come back.
-talk-away-relay = Away · the relay keeps your messages
+# A relay is a server that stores messages until the recipient is online.
+talk-away-relay = Away · messages go to their relay
 talk-away-relay-untried = Away · torTalk will try their relay
 talk-away-relay-failed = Away · their relay cannot be used
-talk-relay-plain = The relay of { $name } ({ $address }) is not encrypted, so it is not used. Messages arrive only directly or through a contact.
+talk-relay-plain = { $name }'s relay ({ $address }) is not encrypted, so it is not used. Messages arrive only directly or through a contact.
 talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
-talk-relay-failed = The relay of { $name } ({ $address }) cannot be used. { $why }. torTalk keeps trying; messages also arrive when you are on the same network.
-talk-not-accepted = Has not accepted yet
-talk-moved = Has a new key: compare the numbers
-talk-claimed = Somebody else claims to be them, too: call them and ask
-talk-blocked = Blocked · nothing of theirs comes in
-talk-verified = You have checked that this is { $name }
-talk-other-name = You have another { $wanted } already, so this one is { $name }
+talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying; messages also arrive when you are on the same network.
+talk-not-accepted = Contact request pending
+talk-moved = Safety number changed: verify it again
+talk-claimed = Someone else also claims this identity: call your contact to check
+talk-blocked = Blocked · you do not receive their messages
+talk-verified = { $name } is verified
+talk-other-name = You already have a contact named { $wanted }, so this one is shown as { $name }
 talk-asked-again = { $count ->
-    [one] { $name } asked again for a message that had come, and got it. A new or restored device does that. If { $name } has none, ask them in person: somebody else may have their key.
-   *[other] { $name } asked again for { $count } messages that had come, and got them. A new or restored device does that. If { $name } has none, ask them in person: somebody else may have their key.
+    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal for a new or restored device. If { $name } does not have one, check in person: someone else may have their key.
+   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal for a new or restored device. If { $name } does not have one, check in person: someone else may have their key.
 }
-talk-too-much = { $name } writes so much that the rest has to wait, or it would fill this disk. Blocking them ends it.
-talk-given-up = { $name } has given up their key. Whoever writes with it is somebody else.
+talk-too-much = { $name } is sending so much that further messages are delayed to keep your disk from filling up. Block them to stop this.
+talk-given-up = { $name } has revoked their key. Anyone who still uses it is someone else.
 
-# The state of Safety, where the list with its switch is out of view. Relays are
-# computers that keep messages until people come back.
+# Safety status, shown when the sidebar is hidden and as the heading of the Safety page.
 talk-safety-off = Safety is off · relays see your IP address
 talk-safety-idle = Safety is off
-talk-safety-starting = Safety is on · nothing leaves until Tor is ready
-talk-safety-on = Safety is on · location hidden from relays
+talk-safety-starting = Safety is on · sending paused until Tor is ready
+talk-safety-on = Safety is on · IP address hidden from relays
 talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · nothing is sent
-# Beside the name of somebody who is not there, while Tor does not work.
-talk-away-no-tor = Away · nothing leaves until Tor works
+# Status line of a contact who is away while Safety is on and Tor is not connected.
+talk-away-no-tor = Away · messages wait until Tor is connected
 talk-safety-turning-on = Safety is not on yet
-talk-safety-turning-off = Safety is being turned off
+talk-safety-turning-off = Safety is turning off
 
-talk-search = Search in this chat
-talk-search-above = The one above
-talk-search-below = The one below
-talk-search-close = Stop searching
+talk-search = Search in chat
+talk-search-above = Previous result
+talk-search-below = Next result
+talk-search-close = Close search
 talk-hits = { $at } of { $count }
-talk-no-hits = Nothing found
+talk-no-hits = No results
 
-# The menu of a conversation.
-talk-is-it = Is this really { $name }?
+# The chat menu.
+talk-is-it = Verify { $name }
 talk-rename = Rename
 talk-mute = Mute
-talk-unmute = Make sounds again
+talk-unmute = Unmute
 talk-block = Block
 talk-unblock = Unblock
 talk-remove = Remove from contacts…
 
-# Above the first message that was not seen yet.
+# Divider above the first unread message.
 talk-new = New
 talk-missing = { $count ->
-    [one] { $count } message before this one has not come yet
-   *[other] { $count } messages before this one have not come yet
+    [one] { $count } earlier message has not arrived yet
+   *[other] { $count } earlier messages have not arrived yet
 }
-# Both times of a message that came late.
-talk-late = Written { $written }, came { $came }
+# Timestamps of a delayed message.
+talk-late = Sent { $written }, received { $came }
 talk-newer-version = This message needs a newer version of torTalk
-talk-asked-them = You asked { $name } to be your contact
-talk-asked-me = { $name } asked to be your contact
+talk-asked-them = You sent { $name } a contact request
+talk-asked-me = { $name } sent you a contact request
 talk-you = You
-# What a screen reader says of a message: who, what, when.
+# Screen reader label of a message: sender, text, time.
 talk-said = { $name }: { $text }, { $time }
-# In a conversation without a message.
-talk-nothing = Write the first word to { $name }
-talk-nothing-accepted = { $name } has not accepted yet. What you write leaves as soon as they have.
+# Placeholders of an empty chat.
+talk-nothing = No messages with { $name } yet
+talk-nothing-accepted = { $name } has not accepted your request yet. Your messages will be sent once they do.
 
 talk-down = { $count ->
-    [0] To the newest message
+    [0] Scroll to the latest message
     [one] { $count } new message below
    *[other] { $count } new messages below
 }
@@ -81,8 +80,8 @@ talk-up = { $count ->
    *[other] { $count } new messages above
 }
 
-# The field to write in.
-talk-write-to = Write to { $name }
+# The message field.
+talk-write-to = Message { $name }
 talk-send = Send
 talk-emoji = Emoji
 talk-emoji-search = Search emoji
@@ -98,11 +97,12 @@ talk-emoji-objects = Objects
 talk-emoji-symbols = Symbols
 talk-emoji-flags = Flags
 talk-too-long = { $count ->
-    [one] Too long by { $count } letter
-   *[other] Too long by { $count } letters
+    [one] { $count } character too long
+   *[other] { $count } characters too long
 }
 
-# Where a message of mine is, in the bubble.
+# Delivery state of an outgoing message, shown in its bubble. "With" names the carriers:
+# people who store the encrypted message and forward it to the recipient.
 talk-waiting = Waiting for { $name }
 talk-with = With { $name }
 talk-with-others = { $count ->
@@ -121,12 +121,12 @@ talk-stopped = Stopped
 talk-not-sent = Not sent
 talk-not-sent-long = Too long to send
 
-# The card "Where is my message?": what has happened to it.
-talk-where = Where is my message?
+# Delivery details: the steps that a message has completed.
+talk-where = Delivery details
 talk-step-wrote = You wrote it
 talk-step-took = { $name } took it along
 talk-step-somebody = Somebody nearby took it along
-# After three people with a line of their own.
+# Summarises the carriers after the first three.
 talk-step-others = { $count } others took it along
 talk-step-reached = { $name }'s device took it
 talk-step-relay = The relay confirmed it, signed
@@ -135,7 +135,7 @@ talk-step-no-room = The relay takes nothing more for { $name } now
 talk-step-stopped = Sending was stopped
 talk-step-gave-up = No word from { $name } in 90 days
 
-# The last line of the card: what has not happened yet.
+# Last line of the delivery details: the step that is still pending.
 talk-next-nobody = Nobody has taken it along yet
 talk-next-key = It leaves when { $name }'s device is heard of again
 talk-next-accept = It leaves when { $name } has accepted you
@@ -143,40 +143,40 @@ talk-next-met = { $carrier } has not met { $name } yet
 talk-next-met-nobody = None of them has met { $name } yet
 talk-next-confirm = { $name }'s device has not confirmed it yet
 talk-next-relay = { $name } has not picked it up yet
-# Many people do not let others know what they have read.
+# The recipient may have turned read receipts off, so do not say "unread".
 talk-next-read = No word yet that { $name } read it
 
-talk-stop = Stop sending it
-# Below "Stop sending it", when others have it already.
-talk-stop-late = Whoever has it already may still bring it.
-talk-again = Send it again
-talk-shorten = Shorten it and send again
-talk-forget = Delete it
+talk-stop = Cancel sending
+# Shown below talk-stop when a carrier or relay already has the message.
+talk-stop-late = Copies that were already handed over may still arrive.
+talk-again = Send again
+talk-shorten = Shorten and send again
+talk-forget = Delete
 
-# The menu of a message.
+# Context menu of a message.
 talk-copy = Copy
-talk-copy-marked = Copy what is marked
-talk-where-short = Where is it?
+talk-copy-marked = Copy selected text
+talk-where-short = Delivery details
 
-# Before an address of a message is opened.
-talk-link = Open this page?
+# Confirmation before a link in a message is opened.
+talk-link = Open this link?
 talk-link-host = It leads to { $host }
-talk-link-open-net = Your browser opens it over the internet, without the protection of torTalk.
-talk-link-doubt = Some letters of this name can look like others. Compare them well.
-talk-link-open = Open in the browser
-talk-link-copy = Copy the address
+talk-link-open-net = Your browser opens it over the internet, without torTalk's protection.
+talk-link-doubt = This address contains characters that can look like others. Check it carefully.
+talk-link-open = Open in browser
+talk-link-copy = Copy link
 
-# While nobody was chosen.
-talk-choose = Choose a chat
-talk-choose-hint = Or say hello to somebody nearby.
-talk-choose-alone = Select a conversation from the list.
-talk-empty = Nobody here yet
+# Placeholders while no chat is open.
+talk-choose = Select a chat
+talk-choose-hint = Or say hello to someone nearby.
+talk-choose-alone = Your chats are listed in the sidebar.
+talk-empty = No contacts yet
 talk-empty-hint =
-    People with torTalk on this Wi-Fi appear by themselves.
-    For everybody else there is an invite.
-talk-add = Add somebody
-talk-why-nobody = Why do I see nobody?
+    People using torTalk on this network appear automatically.
+    Add anyone else with an invite.
+talk-add = Add contact
+talk-why-nobody = Network diagnostics
 talk-empty-nearby = People are nearby
-talk-empty-nearby-hint = Choose somebody under “Nearby” and say hello.
+talk-empty-nearby-hint = Select someone under “Nearby” and say hello.
 talk-empty-request = You have a contact request
 talk-empty-request-hint = Open it at the top of the list.

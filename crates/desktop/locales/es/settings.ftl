@@ -192,6 +192,7 @@ settings-bridges = Puentes
 settings-bridges-means = Caminos de entrada a Tor para redes que lo bloquean. Consigue algunos en { $page } y pégalos aquí.
 settings-bridge-wrong = Aquí no hay ningún puente. Un puente contiene una dirección como 192.0.2.7:443
 
+settings-advanced = Avanzado
 settings-more-means = Puerto, redes, direcciones de personas
 settings-port = Puerto
 settings-port-any = Cualquiera que esté libre

@@ -192,6 +192,7 @@ settings-bridges = پل‌ها
 settings-bridges-means = راه‌هایی به Tor برای شبکه‌هایی که جلویش را می‌گیرند. از { $page } بگیرید و اینجا بچسبانید.
 settings-bridge-wrong = در این پلی نیست. در پل یک نشانی هست، مثل 192.0.2.7:443
 
+settings-advanced = پیشرفته
 settings-more-means = پورت، شبکه‌ها، نشانی افراد
 settings-port = پورت
 settings-port-any = هر کدام که آزاد است

@@ -189,6 +189,7 @@ settings-bridges = တံတားများ
 settings-bridges-means = Tor ကို ပိတ်ထားသော ကွန်ရက်များအတွက် Tor သို့ ဝင်ရာလမ်းများ။ { $page } မှ ယူပြီး ဒီမှာ ကူးထည့်ပါ။
 settings-bridge-wrong = ဒီထဲတွင် တံတား မရှိပါ။ တံတားတွင် 192.0.2.7:443 ကဲ့သို့ လိပ်စာ ပါသည်
 
+settings-advanced = အဆင့်မြင့်
 settings-more-means = ပေါ့တ်၊ ကွန်ရက်များ၊ လူများ၏ လိပ်စာ
 settings-port = ပေါ့တ်
 settings-port-any = အားနေသည့် ဘယ်ပေါ့တ်မဆို

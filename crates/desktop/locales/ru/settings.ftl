@@ -198,6 +198,7 @@ settings-bridges = Мосты
 settings-bridges-means = Пути в Tor для сетей, которые его блокируют. Возьмите их на { $page } и вставьте сюда.
 settings-bridge-wrong = Здесь нет моста. В нём есть адрес, например 192.0.2.7:443
 
+settings-advanced = Дополнительно
 settings-more-means = Порт, сети, адреса людей
 settings-port = Порт
 settings-port-any = Любой свободный

@@ -189,6 +189,7 @@ settings-bridges = 网桥
 settings-bridges-means = 在封锁 Tor 的网络上进入 Tor 的路。请到 { $page } 获取，然后粘贴到这里。
 settings-bridge-wrong = 这里面没有网桥。网桥里会有一个地址，例如 192.0.2.7:443
 
+settings-advanced = 高级
 settings-more-means = 端口、网络、别人的地址
 settings-port = 端口
 settings-port-any = 任意空闲端口

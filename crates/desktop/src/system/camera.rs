@@ -44,16 +44,16 @@ pub enum Event {
 #[non_exhaustive]
 pub enum Fault {
     /// It was unplugged, or there never was one.
-    #[error("the camera is gone")]
+    #[error("the camera was disconnected")]
     Gone,
     /// Another program has it.
-    #[error("another program uses the camera")]
+    #[error("the camera is in use by another program")]
     Busy,
     /// The system keeps it from this user.
-    #[error("the system does not let this program use the camera")]
+    #[error("permission to use the camera was denied")]
     Denied,
     /// It gives pictures of a kind that is not known here, or none.
-    #[error("the camera gives no pictures that can be read")]
+    #[error("the camera's video format is not supported")]
     Unknown,
 }
 

@@ -18,7 +18,7 @@ const GNOME: &str = "org.gnome.desktop.interface";
 pub fn follow(then: impl Fn(bool) + Send + 'static) {
     aside("motion", move || {
         if let Err(error) = block_on(listen(then)) {
-            tracing::debug!(%error, "this desktop does not say how much motion it wants");
+            tracing::debug!(%error, "could not read the reduced-motion setting");
         }
     });
 }

@@ -97,7 +97,7 @@ pub fn show_error(text: &str) {
         call(&service, "Notify", &whole).await
     };
     if let Err(error) = block_on(show) {
-        tracing::info!(%error, "this desktop shows no notifications");
+        tracing::info!(%error, "notifications are not available");
     }
 }
 
@@ -137,7 +137,7 @@ impl<F: Fn(Click)> Worker<F> {
                         self.told = false;
                     }
                     Err(error) if !self.told => {
-                        tracing::info!(%error, "this desktop shows no notifications");
+                        tracing::info!(%error, "notifications are not available");
                         self.told = true;
                     }
                     Err(_) => {}
@@ -207,7 +207,7 @@ impl<F: Fn(Click)> Worker<F> {
         let Some(service) = &self.service else { return };
         if let Err(error) = block_on(call(service, "CloseNotification", &(id,))) {
             // Some services answer so when it is gone already.
-            tracing::debug!(%error, "a notification is not withdrawn");
+            tracing::debug!(%error, "could not withdraw a notification");
         }
     }
 }

@@ -49,10 +49,10 @@ pub enum Start {
 #[non_exhaustive]
 pub enum OnceError {
     /// Another program has the window and says nothing.
-    #[error("torTalk is open already, and does not answer: end it and start again")]
+    #[error("torTalk is already running but not responding: quit it and try again")]
     Silent,
     /// The system does not let the lock or the socket be made.
-    #[error("{}: {error}: look at the folder's rights", path.display())]
+    #[error("{}: {error}: check the folder's permissions", path.display())]
     Io {
         /// The file.
         path: PathBuf,
@@ -136,7 +136,7 @@ impl First {
                 match caller.and_then(|caller| take(&caller)) {
                     Ok((call, token)) => on_call(call, token),
                     Err(error) => {
-                        tracing::debug!(%error, "a call to the window was not understood");
+                        tracing::debug!(%error, "invalid request from another instance");
                         // Too many open files, perhaps: that ends by itself.
                         thread::sleep(LOOK_AGAIN);
                     }

@@ -62,7 +62,7 @@ where
     match answer.body().deserialize()? {
         (0_u32, given) => Ok(Answer::Given(given)),
         (1, _) => Ok(Answer::Closed),
-        _ => Err(zbus::Error::Failure("the portal could not ask".into())),
+        _ => Err(zbus::Error::Failure("the portal request failed".into())),
     }
 }
 

@@ -53,7 +53,7 @@ fn print_now(pdf: &[u8], title: &str, file: &Path, opener: &str) -> io::Result<P
         Ok(portal::Answer::Given(_)) => Printed::Sent,
         Ok(portal::Answer::Closed) => Printed::Cancelled,
         Err(error) => {
-            tracing::debug!(%error, "the portal does not print");
+            tracing::debug!(%error, "printing through the portal failed");
             return Ok(open(file, opener));
         }
     };

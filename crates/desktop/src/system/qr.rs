@@ -37,13 +37,13 @@ pub enum ReadError {
     #[error("the file cannot be read ({0})")]
     Unreadable(io::ErrorKind),
     /// It is of another kind, or broken.
-    #[error("this is no picture of a kind that is known: PNG, JPEG or WebP")]
+    #[error("not a PNG, JPEG or WebP image")]
     NotAPicture,
     /// It has more dots than any phone makes.
-    #[error("the picture is too large")]
+    #[error("the image is too large")]
     TooLarge,
     /// Nothing was copied, or only text.
-    #[error("no picture was copied")]
+    #[error("there is no image on the clipboard")]
     NothingCopied,
 }
 

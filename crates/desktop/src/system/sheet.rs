@@ -14,8 +14,8 @@ use super::pdf::{Font, HEIGHT, Page};
 const TITLE: &str = "torTalk recovery sheet";
 const ADVICE: [&str; 3] = [
     "If your device is lost or your key is stolen, this code proves",
-    "to your contacts that you are you. Anyone who has it can take",
-    "your place, so keep it apart from the device.",
+    "your identity to your contacts. Anyone who has it can take over",
+    "your identity, so keep it away from the device.",
 ];
 /// Numbered file names that are tried before giving up.
 const NAMES_MAX: usize = 100;
@@ -24,7 +24,7 @@ const NAMES_MAX: usize = 100;
 pub fn text(code: &str, address: &str) -> Zeroizing<String> {
     let advice = ADVICE.join("\n");
     Zeroizing::new(format!(
-        "{TITLE}\n\nRecovery code:\n{code}\n\nAddress:\n{address}\n\n{advice}\n"
+        "{TITLE}\n\nRecovery code:\n{code}\n\nInvite:\n{address}\n\n{advice}\n"
     ))
 }
 

@@ -15,20 +15,20 @@ fn two_people_meet_and_talk_and_everything_is_there_after_a_restart() {
     alice.write("Your name", "Alice");
     alice.click("Start");
     alice.wait_for("Bob");
-    alice.click("Bob, nearby now");
+    alice.click("Bob, connected");
     alice.click("Say hello");
     let asked = bob.hears(&["contact_request", "Alice"]);
     let identity = asked.split("\"identity\":\"").nth(1).and_then(|rest| rest.split('"').next());
     let who = identity.expect("an identity").to_owned();
     bob.ask(Request::Accept { who: who.clone(), name: String::new() });
 
-    alice.write("Write to Bob", "Is the bridge open?");
+    alice.write("Message Bob", "Is the bridge open?");
     alice.press(Modifiers::NONE, Key::Enter);
     bob.hears(&["received", "Is the bridge open?"]);
     alice.wait_for("On Bob's device");
     bob.ask(Request::Send { to: who, text: "Since noon".into() });
     alice.wait_for("Since noon");
-    alice.write("Write to Bob", "half a thought");
+    alice.write("Message Bob", "half a thought");
     alice.close();
 
     let mut alice = Window::open(home.path(), "alice");

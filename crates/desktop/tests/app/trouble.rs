@@ -19,7 +19,7 @@ fn friends(home: &Path, profile: &str) -> (Window, Friend) {
     let mut alice = Window::open(home, profile);
     alice.write("Your name", "Alice");
     alice.click("Start");
-    alice.click("Bob, nearby now");
+    alice.click("Bob, connected");
     alice.click("Say hello");
     let asked = bob.hears(&["contact_request", "Alice"]);
     let identity = asked.split("\"identity\":\"").nth(1).and_then(|rest| rest.split('"').next());
@@ -37,7 +37,7 @@ fn cut_off(home: &Path, file: &str, bytes: usize) -> (PathBuf, Vec<u8>) {
     let mut alice = Window::open(home, "alice");
     alice.write("Your name", "Alice");
     alice.click("Start");
-    alice.wait_for("Nobody here yet");
+    alice.wait_for("No contacts yet");
     alice.close();
 
     let path = dir.join(file);
@@ -76,13 +76,12 @@ fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the
     let passphrase = Passphrase::new("right".to_owned());
     drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
     let mut alice = Window::open(home.path(), "alice");
-    alice.wait_for("Your passphrase");
+    alice.wait_for("Enter your passphrase");
 
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     let other = runtime.block_on(Session::open(&dir, Reach::Network, profiles::given(passphrase)));
     let other = other.expect("the profile opens");
-    for (typed, expected) in [("wrong", "This is not the passphrase"), ("right", "Nobody here yet")]
-    {
+    for (typed, expected) in [("wrong", "Wrong passphrase"), ("right", "No contacts yet")] {
         alice.write("Passphrase", typed);
         alice.press(Modifiers::NONE, Key::Enter);
         alice.wait_for(expected);
@@ -96,7 +95,7 @@ fn a_damaged_profile_says_what_to_do_and_nothing_of_it_is_touched() {
     let home = tempfile::tempdir().expect("a folder");
     let (identity, damaged) = cut_off(home.path(), "identity.bin", 40);
     let mut alice = Window::open(home.path(), "alice");
-    alice.wait_for("torTalk does not start");
+    alice.wait_for("torTalk could not start");
     alice.wait_for("identity.bin");
     alice.close();
     assert_eq!(fs::read(&identity).ok(), Some(damaged));
@@ -107,10 +106,10 @@ fn who_has_lost_messages_goes_on_with_what_is_saved() {
     let home = tempfile::tempdir().expect("a folder");
     let (store, damaged) = cut_off(home.path(), "store.sqlite", 20_000);
     let mut alice = Window::open(home.path(), "alice");
-    alice.wait_for("Your messages are damaged");
+    alice.wait_for("Your database is damaged");
     assert_eq!(fs::read(&store).ok().as_ref(), Some(&damaged), "nobody has agreed yet");
-    alice.click("Go on with what is saved");
-    alice.wait_for("Nobody here yet");
+    alice.click("Repair and continue");
+    alice.wait_for("No contacts yet");
     alice.close();
     assert_eq!(fs::read(store.with_extension("sqlite.damaged")).ok(), Some(damaged));
 }
@@ -132,7 +131,7 @@ fn on_a_full_disk_a_text_stays_with_the_reason_and_is_taken_later() {
         while file.write_all(&vec![1; step]).is_ok() {}
     }
     let text = "x".repeat(60_000);
-    alice.write("Write to Bob", &text);
+    alice.write("Message Bob", &text);
     alice.press(Modifiers::NONE, Key::Enter);
     alice.until("the refusal", |alice| !alice.app().state().notes.unsent.is_empty());
     alice.wait_for("Not sent");

@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::harness::{App, Desktop, Profile, wait_eq};
 
-const SWITCH: &str = "Start with the computer";
+const SWITCH: &str = "Open at login";
 
 /// The `Exec` lines of all entries, sorted.
 fn commands(desktop: &Desktop) -> Vec<String> {
@@ -23,7 +23,7 @@ fn command_for(profile: &Profile) -> String {
 
 fn open_settings<'a>(desktop: &'a Desktop, profile: &Profile) -> App<'a> {
     let app = desktop.launch(profile);
-    app.wait_for("Add somebody");
+    app.wait_for("Add contact");
     app.key("ctrl+comma");
     app
 }

@@ -3,7 +3,7 @@
 use crate::harness::{App, Desktop, Profile, Selection, wait_eq, wait_until};
 
 const QUESTION: &str = "Keep torTalk running?";
-const SWITCH: &str = "Go on when the window is closed";
+const SWITCH: &str = "Keep running in the background";
 
 fn spawn_hidden<'a>(desktop: &'a Desktop, profile: &Profile) -> App<'a> {
     desktop.spawn(desktop.app_command(profile).arg("--hidden"))
@@ -15,9 +15,9 @@ fn is_minimized(app: &App<'_>) -> bool {
 
 /// Opens the settings and waits until the app knows of the tray.
 fn wait_for_tray(app: &App<'_>) {
-    app.wait_for("Add somebody");
+    app.wait_for("Add contact");
     app.key("ctrl+comma");
-    app.wait_for("Messages come in");
+    app.wait_for("Keep receiving");
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn hidden_without_a_tray_starts_minimized() {
 
     assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
     wait_until("the window to be raised", || app.is_mapped() && app.is_active());
-    app.wait_for("Add somebody");
+    app.wait_for("Add contact");
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn hidden_with_a_locked_profile_says_that_nothing_arrives() {
     let notification = notifications.wait_for("No messages can arrive yet");
     assert_eq!(app.window(), None);
     notifications.click(&notification, None);
-    app.wait_for("Your passphrase");
+    app.wait_for("Enter your passphrase");
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
 }
 
@@ -77,9 +77,9 @@ fn closing_to_the_tray_keeps_the_node_the_draft_and_the_clipboard() {
     let app = desktop.launch(&alice);
     wait_for_tray(&app);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("half a thought");
-    app.wait_for_value("Write to Bob", "half a thought");
+    app.wait_for_value("Message Bob", "half a thought");
     app.key("ctrl+a ctrl+c");
     wait_eq(|| desktop.selection(Selection::Clipboard), "half a thought");
     let instance = alice.status().instance;
@@ -92,7 +92,7 @@ fn closing_to_the_tray_keeps_the_node_the_draft_and_the_clipboard() {
     assert_eq!(desktop.selection(Selection::Clipboard), "half a thought");
 
     notifications.click(&notification, None);
-    app.wait_for_value("Write to Bob", "half a thought");
+    app.wait_for_value("Message Bob", "half a thought");
     wait_eq(|| alice.status().unread, 0);
     assert_eq!(alice.status().instance, instance, "the node was not restarted");
 
@@ -124,15 +124,15 @@ fn closing_without_a_tray_asks() {
     let bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.close_window();
     app.wait_for(QUESTION);
     app.click("Cancel");
     app.wait_for_absence(QUESTION);
 
-    app.click("Write to Bob");
+    app.click("Message Bob");
     app.type_text("unfinished");
-    app.wait_for_value("Write to Bob", "unfinished");
+    app.wait_for_value("Message Bob", "unfinished");
     app.close_window();
     app.wait_for_focus("Keep running");
     app.key("Return");
@@ -153,11 +153,11 @@ fn closing_without_a_tray_asks() {
 fn the_background_setting_describes_what_closing_does() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
-    app.wait_for("Add somebody");
+    app.wait_for("Add contact");
     app.key("ctrl+comma");
     app.wait_for("This desktop has no tray");
     let _tray = desktop.tray();
-    app.wait_for("Messages come in");
+    app.wait_for("Keep receiving");
     app.click(SWITCH);
     app.wait_for("Closing the window quits torTalk");
     app.close_window();

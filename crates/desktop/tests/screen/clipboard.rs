@@ -2,7 +2,7 @@
 
 use crate::harness::{Button, Desktop, Selection, wait_eq, wait_for};
 
-const COMPOSER: &str = "Write to Bob";
+const COMPOSER: &str = "Message Bob";
 
 #[test]
 #[ignore = "slow: real windows"]
@@ -10,7 +10,7 @@ fn an_invite_is_exchanged_as_text() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
     app.key("ctrl+n");
-    app.wait_for("Show your QR code larger");
+    app.wait_for("Enlarge QR code");
     app.click("Copy invite");
     let copied = || Some(desktop.selection(Selection::Clipboard));
     let invite = wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));
@@ -72,7 +72,7 @@ fn a_www_link_opens_in_the_browser_unless_cancelled() {
     let app = desktop.launch(&alice);
     app.click("Bob");
     bob.send("www.example.org/map?x=1");
-    for button in ["Cancel", "Open in the browser"] {
+    for button in ["Cancel", "Open in browser"] {
         let bubble = app.bounds("Bob: www.example.org");
         app.click_at(Button::Left, (bubble.x + 40, bubble.center().1));
         app.wait_for("It leads to www.example.org");

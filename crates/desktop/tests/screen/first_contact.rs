@@ -14,7 +14,7 @@ fn two_windows_find_each_other_and_talk() {
         app.type_text(name);
         app.wait_for_value("Your name", name);
         app.key("Return");
-        app.wait_for("Add somebody");
+        app.wait_for("Add contact");
         app
     };
     let (alice, bob) = (desktop.empty_profile("Alice"), desktop.empty_profile("Bob"));
@@ -22,15 +22,15 @@ fn two_windows_find_each_other_and_talk() {
     alice.dial(bob.status().port);
     let alice_app = start(&alice, "Alice");
 
-    alice_app.click("Bob, nearby now");
+    alice_app.click("Bob, connected");
     alice_app.wait_for("is near");
     alice_app.click("Say hello");
     bob_app.focus();
-    bob_app.wait_for("asks to be a contact");
-    bob_app.click("asks to be a contact");
+    bob_app.wait_for(", contact request");
+    bob_app.click(", contact request");
     bob_app.click("Accept");
     alice_app.focus();
-    alice_app.click("Write to Bob");
+    alice_app.click("Message Bob");
     alice_app.type_text("Is the bridge open?\n");
     bob.wait_for_message("Is the bridge open?");
     alice_app.wait_for("On Bob's device");
@@ -46,12 +46,12 @@ fn text_is_pasted_sent_and_copied() {
     let bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     desktop.set_selection(Selection::Clipboard, "Grüße");
     app.key("ctrl+v");
-    app.wait_for_value("Write to Bob", "Grüße");
+    app.wait_for_value("Message Bob", "Grüße");
     app.type_text(" from Alice");
-    app.wait_for_value("Write to Bob", "Grüße from Alice");
+    app.wait_for_value("Message Bob", "Grüße from Alice");
     app.key("ctrl+a ctrl+c");
     wait_eq(|| desktop.selection(Selection::Clipboard), "Grüße from Alice");
     app.key("Return");

@@ -6,7 +6,7 @@
 //! let bob = alice.add_contact("Bob");
 //! let app = desktop.launch(&alice);
 //! app.click("Bob");
-//! app.wait_for_focus("Write to Bob");
+//! app.wait_for_focus("Message Bob");
 //! app.type_text("Hello\n");
 //! bob.wait_for_message("Hello");
 //! ```

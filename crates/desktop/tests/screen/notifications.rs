@@ -19,7 +19,7 @@ fn a_notification_requests_a_sound_and_opens_its_chat() {
     let sound = notification.hints.get("sound-name").map(String::as_str);
     assert_eq!(sound, Some("message-new-instant"));
     notifications.click(&notification, None);
-    app.wait_for("Write to Bob");
+    app.wait_for("Message Bob");
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
 }
 
@@ -65,7 +65,7 @@ fn an_untouched_window_notifies_and_marks_read_at_the_next_input() {
     let app = desktop.spawn(&mut command);
     app.focus();
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     bob.send("While you look");
     wait_eq(|| alice.wait_for_message("While you look").read, Some(true));
     assert!(notifications.all().is_empty());

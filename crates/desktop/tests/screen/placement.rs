@@ -7,7 +7,7 @@ const PANEL: i32 = 48;
 
 /// The window with its title bar and borders, once it shows the contact list.
 fn frame(app: &App<'_>) -> Rect {
-    app.bounds("Add somebody");
+    app.bounds("Add contact");
     let extents = app.window_property("_NET_FRAME_EXTENTS");
     let extents: Vec<i32> = extents.split(", ").filter_map(|side| side.parse().ok()).collect();
     let [left, right, top, bottom] = extents[..] else { panic!("the window has no frame") };
@@ -62,7 +62,7 @@ fn geometry_and_maximized_state_are_remembered() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let app = desktop.launch(&alice);
-    app.wait_for("Add somebody");
+    app.wait_for("Add contact");
     app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
     wait_eq(|| app.geometry().height, 600);
     wait_for_layout(&app);

@@ -18,7 +18,7 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     let _bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("half a thought");
     app.click("Settings");
     app.wait_for("Not set: anyone with this computer can read your chats.");
@@ -30,7 +30,7 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.wait_for_absence("New passphrase");
 
     app.click("Change…");
-    app.wait_for_focus("The passphrase that holds now");
+    app.wait_for_focus("Current passphrase");
     // Past the other two fields to "Show"; the disabled button is skipped.
     app.key("Tab Tab Tab Return");
     app.wait_for("Hide");
@@ -56,14 +56,14 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     let alice = desktop.profile("Alice");
     let app = desktop.launch(&alice);
     app.click("Settings");
-    app.click("Make one");
+    app.click("Create");
     app.wait_for("Nothing changes until you confirm.");
     assert_eq!(alice.status().recovery, Some(false));
     app.click("Cancel");
     app.wait_for_absence("Your recovery sheet");
     assert_eq!(alice.status().recovery, Some(false));
 
-    app.click("Make one");
+    app.click("Create");
     app.click("Copy");
     let copied = || Some(desktop.selection(Selection::Clipboard));
     let sheet = wait_for("the sheet", || copied().filter(|text| text.contains("Recovery code:")));
@@ -82,7 +82,7 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     assert!(printed.contains(code), "{printed}");
 
     app.click("I have stored it safely");
-    app.wait_for("You have one.");
+    app.wait_for("Created. Keep");
     wait_eq(|| Path::new(&page).exists(), false);
     app.quit();
     let profile = profiles::open(alice.dir(), profiles::given(None)).expect("the profile opens");

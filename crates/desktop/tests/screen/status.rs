@@ -12,21 +12,21 @@ fn status_text_follows_a_request_from_sending_to_removal() {
     let bob = alice.add_stranger("Bob");
     let app = desktop.launch(&alice);
     app.wait_for("People are nearby");
-    assert!(!app.shows("Nobody here yet") && !app.shows("Why do I see nobody?"));
+    assert!(!app.shows("No contacts yet") && !app.shows("Network diagnostics"));
 
-    app.click("Bob, nearby now");
-    app.wait_for("is near");
+    app.click("Bob, connected");
+    app.wait_for("is nearby");
     app.click("Say hello");
-    app.wait_for("Has not accepted yet");
+    app.wait_for("Contact request pending");
     app.wait_for("Bob's device took it");
-    assert!(!app.shows("Here now"));
+    assert!(!app.shows("Connected"));
     bob.ask(Request::Accept { who: alice.status().identity, name: String::new() });
-    app.wait_for("Here now");
+    app.wait_for("Connected");
 
     app.click("Contact details");
     app.click("Remove from contacts…");
     app.click("Remove Bob");
-    app.wait_for("Bob, nearby now");
+    app.wait_for("Bob, connected");
     assert!(!app.shows("Wants to talk"));
 }
 
@@ -38,7 +38,7 @@ fn a_message_sent_by_another_client_appears() {
     let _bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for("Write the first word");
+    app.wait_for("No messages with");
     alice.ask(Request::Send { to: "Bob".into(), text: "from a script".into() });
     app.wait_for("You: from a script");
     app.wait_for("Bob, from a script");

@@ -10,11 +10,11 @@ fn undo_does_not_cross_between_contacts_with_one_first_name() {
     let (weber, schmidt) = (alice.add_contact("Anna Weber"), alice.add_contact("Anna Schmidt"));
     let app = desktop.launch(&alice);
     app.click("Anna Weber");
-    app.wait_for_focus("Write to Anna Weber");
+    app.wait_for_focus("Message Anna Weber");
     app.type_text("private");
-    app.wait_for_value("Write to Anna Weber", "private");
+    app.wait_for_value("Message Anna Weber", "private");
     app.click("Anna Schmidt");
-    app.wait_for_focus("Write to Anna Schmidt");
+    app.wait_for_focus("Message Anna Schmidt");
     app.key("ctrl+z ctrl+z");
     app.type_text("hello\n");
     wait_eq(|| schmidt.received(), ["hello"]);
@@ -29,7 +29,7 @@ fn a_backlog_of_input_is_applied_in_order() {
     let (carol, bob) = (alice.add_contact("Carol"), alice.add_contact("Bob"));
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.while_stopped(|| {
         app.type_text("yes\nno\n");
         app.key("alt+Down");
@@ -47,9 +47,9 @@ fn a_megabyte_paste_is_refused_and_the_draft_is_kept() {
     let bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("keep");
-    app.wait_for_value("Write to Bob", "keep");
+    app.wait_for_value("Message Bob", "keep");
     let before = app.peak_memory_mib();
     desktop.set_selection(Selection::Clipboard, &"lorem ipsum ".repeat(90_000));
     app.key("ctrl+v");
@@ -68,16 +68,16 @@ fn an_emoji_is_found_by_name_and_inserted_at_the_caret() {
     let bob = alice.add_contact("Bob");
     let app = desktop.launch(&alice);
     app.click("Bob");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("ab");
     app.key("Left ctrl+e");
     app.wait_for_focus("Search emoji");
     app.type_text("thumbs up\n");
-    app.wait_for_value("Write to Bob", "a👍b");
+    app.wait_for_value("Message Bob", "a👍b");
     app.click("Emoji");
     app.click("Food and drink");
     app.click("grapes");
-    app.wait_for_focus("Write to Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("!\n");
     wait_eq(|| bob.received(), ["a👍🍇!b"]);
 }
@@ -94,11 +94,11 @@ fn the_contact_page_renames_with_the_old_name_selected() {
     app.wait_for("Safety number. Not verified");
     app.click("Rename");
     app.click("Cancel");
-    app.wait_for_absence("What do you call");
+    app.wait_for_absence("Rename ");
     app.click("Rename");
     app.wait_for_focus("Name");
     app.type_text("Robert\n");
-    app.wait_for_absence("What do you call");
+    app.wait_for_absence("Rename ");
     app.click("Open chat");
-    app.wait_for("Write to Robert");
+    app.wait_for("Message Robert");
 }

@@ -57,7 +57,7 @@ fn the_window_hides_in_the_tray_and_returns_with_the_activation_token() {
     notifications.click(&notifications.wait_for("Bob"), Some("from-notification"));
     wait_until("the window", || is_in_front(&desktop));
     wait_for_activation(&app, "from-notification");
-    app.wait_for("Write to Bob");
+    app.wait_for("Message Bob");
     assert_eq!(alice.status().instance, instance, "the node was not restarted");
     app.quit();
 }
@@ -81,7 +81,7 @@ fn a_window_that_is_out_of_view_is_raised() {
     bob.send("Look here");
     notifications.click(&notifications.wait_for("Bob"), Some("from-notification"));
     wait_for_activation(&app, "from-notification");
-    app.wait_for("Write to Bob");
+    app.wait_for("Message Bob");
 
     move_away();
     let mut second_start = desktop.app_command(&alice);

@@ -14,12 +14,12 @@ fn conversations_stand_with_what_was_said_last() {
     let carol = names(&window, "Carol,");
     assert_eq!(
         carol,
-        ["Carol, I have your note for Bob with me, 15:31, 2 new messages, nearby now, \
-          numbers compared"]
+        ["Carol, I have your note for Bob with me, 15:31, 2 unread messages, connected, \
+          verified"]
     );
     let top = |name: &str| window.get_by_label_contains(name).rect().top();
     assert!(top("I'm at the north entrance") < top("Carol, I have"), "the newest stands first");
-    assert!(says(&window, "Tomás, Has not answered yet"));
+    assert!(says(&window, "Tomás, Request pending"));
 }
 
 #[test]
@@ -37,8 +37,8 @@ fn a_click_opens_a_conversation_and_a_draft_is_shown_as_one() {
 fn a_profile_that_is_in_use_elsewhere_is_told_of_above_everything() {
     assert!(!says(&open(filled()), "another computer"));
     for (how, line) in [
-        (Elsewhere::Link, "Your torTalk is in use on another computer, too."),
-        (Elsewhere::Card, "an older copy of it was put back."),
+        (Elsewhere::Link, "This profile is also in use on another computer."),
+        (Elsewhere::Card, "restored from an older copy."),
     ] {
         let mut state = filled();
         filled::put_status(&mut state, Status { elsewhere: Some(how), ..filled::status() });
@@ -67,11 +67,11 @@ fn people_of_one_name_are_told_apart_by_digits_that_differ() {
 #[test]
 fn who_asks_and_who_is_near_lead_to_their_pages() {
     let mut window = open(filled());
-    click(&mut window, "Bob, asks to be a contact");
+    click(&mut window, "Bob, contact request");
     assert_eq!(window.state().state.page, Page::Request(id("39f17105")));
-    click(&mut window, "Dana, nearby now, Add contact");
+    click(&mut window, "Dana, connected, Add contact");
     assert_eq!(window.state().state.page, Page::Hello(id("40de1f6b")));
-    assert!(says(&window, "Somebody new, nearby now, Say hello"), "a name may not be known yet");
+    assert!(says(&window, "Unknown person, connected, Say hello"), "a name may not be known yet");
 }
 
 #[test]
@@ -81,10 +81,10 @@ fn a_crowd_that_asks_does_not_hide_friends() {
         state.requests.push(filled::requested(&format!("e{number:07}"), "Eve"));
     }
     let mut window = open(state);
-    assert_eq!(names(&window, "asks to be a contact").len(), 2);
+    assert_eq!(names(&window, ", contact request").len(), 2);
     assert!(says(&window, "Carol, I have"));
-    click(&mut window, "29 more say hello");
-    assert!(names(&window, "asks to be a contact").len() > 10);
+    click(&mut window, "29 more requests");
+    assert!(names(&window, ", contact request").len() > 10);
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn the_menu_of_a_conversation_opens_by_mouse_and_by_key() {
     window.run();
     window.key_press(Key::Menu);
     window.run();
-    assert!(window.get_by_label_contains("Is this really").is_focused());
+    assert!(window.get_by_label_contains("Verify").is_focused());
     window.key_press(Key::Enter);
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Verify(id(CAROL))));
@@ -141,8 +141,8 @@ fn the_menu_of_a_conversation_opens_by_mouse_and_by_key() {
 #[test]
 fn an_empty_list_says_what_to_do() {
     let mut window = open(filled::empty());
-    assert!(says(&window, "Whoever opens torTalk appears here"));
-    window.get_all_by_label("Why do I see nobody?").next().expect("it leads on").click();
+    assert!(says(&window, "People who open torTalk appear here"));
+    window.get_all_by_label("Network diagnostics").next().expect("it leads on").click();
     window.run();
     assert_eq!(window.state().state.page, Page::Network);
 }
@@ -178,9 +178,9 @@ fn of_thousands_only_those_in_view_are_laid_out() {
     let rows = names(&window, "Person ").len();
     assert!((10..=16).contains(&rows), "{rows}");
     // Who is nearby is at the far end, and one click away.
-    window.get_by_label("One new person nearby").click();
+    window.get_by_label("\u{2068}1\u{2069} new person nearby").click();
     window.run_steps(30);
-    assert!(says(&window, "Dana, nearby now"));
+    assert!(says(&window, "Dana, connected"));
 }
 
 #[test]

@@ -26,9 +26,9 @@ fn the_answer_stands_first_and_what_to_do_below_it() {
     assert!(answer < top("Open a hotspot"));
     assert!(top("Open a hotspot") < top("Links come in on port 45454"));
     assert!(says(&window, "You carry 12 messages for others"));
-    click(&mut window, "Look again");
+    click(&mut window, "Check again");
     assert_eq!(window.state().orders.last(), Some(&Order::Examine));
-    assert!(says(&window, "Looking around"));
+    assert!(says(&window, "Checking…"));
 }
 
 #[test]
@@ -86,8 +86,8 @@ fn who_has_hidden_is_told_so_and_led_to_the_setting() {
     state.act(Action::Go(Page::Network));
     state.hear(News::Examined(vec![finding(Verdict::Good, "disk", "10 GiB are free")]));
     let mut window = open(state);
-    assert!(says(&window, "Nobody on this Wi-Fi finds you"));
+    assert!(says(&window, "Nobody on this network can find you"));
     assert!(says(&window, "Disk") && says(&window, "10 GiB are free"));
-    click(&mut window, "Change it");
+    click(&mut window, "Change visibility");
     assert_eq!(window.state().state.page, Page::Settings);
 }

@@ -12,7 +12,7 @@ fn summon(window: &mut Window) {
 }
 
 fn write(window: &mut Window, text: &str) {
-    window.get_by_label("Who or what?").type_text(text);
+    window.get_by_label("Search people, commands and settings").type_text(text);
     window.run();
 }
 
@@ -26,7 +26,7 @@ fn somebody_is_found_by_a_few_letters() {
     let mut window = open(filled());
     summon(&mut window);
     // All in one frame, as from a fast hand.
-    window.get_by_label("Who or what?").type_text("caro");
+    window.get_by_label("Search people, commands and settings").type_text("caro");
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
     assert_eq!(window.state().state.dialog, None);
@@ -68,10 +68,10 @@ fn escape_closes_it_and_another_dialog_takes_its_place() {
     press(&mut window, Key::Escape);
     assert_eq!(window.state().state.dialog, None);
     summon(&mut window);
-    write(&mut window, "keys");
+    write(&mut window, "keyb");
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.dialog, Some(Dialog::Keys));
-    assert!(says(&window, "The first nine conversations"));
+    assert!(says(&window, "Go to chat 1 to 9"));
     press(&mut window, Key::Escape);
     assert_eq!(window.state().did.last(), Some(&Action::Close));
 }

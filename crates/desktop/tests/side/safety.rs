@@ -48,9 +48,9 @@ fn the_foot_of_the_list_says_how_far_it_is_and_never_more() {
     assert!(says(&window, "Safety: Off"), "the node has not said yet that it is on");
     let steps = [
         (Safety { switching: true, ..Safety::default() }, "Safety: Not on yet"),
-        (on(TorState::Looking), "Safety: Nothing leaves yet · 0 %"),
-        (starting(45, None), "Safety: Nothing leaves yet · 45 %"),
-        (on(TorState::Working), "Safety: On · location hidden from relays"),
+        (on(TorState::Looking), "Safety: Sending paused · Tor 0 %"),
+        (starting(45, None), "Safety: Sending paused · Tor 45 %"),
+        (on(TorState::Working), "Safety: On · IP hidden from relays"),
         (starting(5, Some(HeldUp::Blocked)), "Safety: No Tor · nothing is sent"),
         (Safety { switching: true, ..on(TorState::Working) }, "Safety: Turning off"),
     ];
@@ -65,13 +65,13 @@ fn a_tor_that_does_not_work_says_why_by_itself_with_a_way_out() {
     let mut window = open(filled());
     becomes(&mut window, starting(5, Some(HeldUp::Blocked)));
     assert!(says(&window, "Tor is not connected"));
-    assert!(says(&window, "Tor is not reached from here"));
+    assert!(says(&window, "Cannot connect to Tor"));
     assert!(says(&window, "https://bridges.torproject.org"));
     click(&mut window, "Details");
     assert_eq!(window.state().state.page, Page::Safety);
     assert!(says(&window, "Tor is not connected · nothing is sent"));
     assert!(says(&window, "Tor. Not connected"));
-    assert!(!says(&window, "Getting ready") && !says(&window, "Safety is on"));
+    assert!(!says(&window, "Connecting ·") && !says(&window, "Safety is on"));
     click(&mut window, "Turn off");
     assert_eq!(window.state().did.last(), Some(&Action::Safety(false)));
 }
@@ -97,12 +97,12 @@ fn the_page_has_the_same_facts_as_the_command() {
         (
             "en",
             [
-                "Safety is on · location hidden from relays",
-                "Tor. Works, at 127.0.0.1:9050",
-                "Contacts reach you through relays only",
+                "Safety is on · IP address hidden from relays",
+                "Tor. Connected, using Tor at 127.0.0.1:9050",
+                "Contacts can reach you only through relays",
                 "https://relay.example:8443. Through Tor",
-                "Carol. On this Wi-Fi",
-                "http://a.onion:80. Not connected. Through Tor, hidden on both sides",
+                "Carol. On the local network",
+                "http://a.onion:80. Not connected. Through Tor, both IP addresses hidden",
                 "the relay did not answer",
             ],
         ),
@@ -132,7 +132,7 @@ fn the_page_has_the_same_facts_as_the_command() {
     assert_eq!(window.state().did.last(), Some(&Action::Trust("eth0".into(), true)));
     click(&mut window, "Trust wlan0");
     assert_eq!(window.state().did.last(), Some(&Action::Trust("wlan0".into(), false)));
-    click(&mut window, "Take other ways through Tor");
+    click(&mut window, "Use new Tor circuits");
     assert_eq!(last(&window), Some(&Order::Ask(Request::NewCircuits, Why::Ways)));
 }
 
@@ -143,33 +143,33 @@ fn who_looks_for_people_and_finds_none_can_trust_the_network_there() {
     safety.networks = vec![network("wlan0", false)];
     hear(&mut state, safety);
     let mut window = open(state);
-    assert!(says(&window, "nobody is looked for on a Wi-Fi that you do not trust"));
+    assert!(says(&window, "does not look for people on untrusted networks"));
     let asked = Request::Trust { interface: "wlan0".into(), yes: true };
-    click(&mut window, "Trust this Wi-Fi");
+    click(&mut window, "Trust this network");
     assert_eq!(last(&window), Some(&Order::Ask(asked.clone(), Why::Ways)));
     // On the page that answers the question, too.
     window.state_mut().orders.clear();
-    click(&mut window, "Why do I see nobody?");
+    click(&mut window, "Network diagnostics");
     window.state_mut().state.hear(News::Examined(vec![crate::filled::finding(
         tortalk_desktop::state::Verdict::Good,
         "disk",
         "10 GiB are free",
     )]));
     window.run();
-    assert!(says(&window, "only where you trust it"));
+    assert!(says(&window, "only on networks that you trust"));
     let trusts = |window: &Window| {
         let orders = window.state().orders.iter();
         orders.filter(|order| matches!(order, Order::Ask(request, _) if *request == asked)).count()
     };
     assert_eq!(trusts(&window), 0);
-    click(&mut window, "Trust this Wi-Fi");
+    click(&mut window, "Trust this network");
     assert_eq!(trusts(&window), 1);
     let mut safety = on(TorState::Working);
     safety.networks = vec![network("wlan0", true)];
     let answer = Response::Safety(Box::new(safety));
     window.state_mut().state.hear(News::Answer(Why::Ways, Ok(answer)));
     window.run();
-    assert!(!says(&window, "Trust this Wi-Fi"));
+    assert!(!says(&window, "Trust this network"));
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn a_node_of_an_earlier_version_is_told_in_its_own_words() {
     put_settings(&mut state, SettingsLine { safety_mode: true, restart: true, ..settings() });
     state.hear(News::Answer(Why::Safety, Err(refused())));
     let mut window = open(state);
-    assert!(says(&window, "Safety: Not yet · start torTalk anew"));
+    assert!(says(&window, "Safety: Not on yet · restart needed"));
     let state = &mut window.state_mut().state;
     put_settings(state, SettingsLine { safety_mode: true, ..settings() });
     state.hear(News::Answer(Why::Safety, Err(refused())));
@@ -254,7 +254,7 @@ fn what_is_wrong_with_tor_is_said_with_safety_off_too() {
     hear(&mut state, Safety { tor, ..Safety::default() });
     state.act(Action::Go(Page::Safety));
     let window = open(state);
-    assert!(says(&window, "Tor. Another program uses the Tor of this torTalk. End it."));
+    assert!(says(&window, "Tor. Another program is using this profile's Tor instance. Quit that"));
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn bridges_are_pasted_and_removed() {
     let mut window = sized(state, eframe::egui::vec2(1280.0, 2000.0));
     type_into(&mut window, "Bridges", "a bridge?");
     click(&mut window, "Add");
-    assert!(says(&window, "There is no bridge in this"));
+    assert!(says(&window, "No bridge found"));
     type_into(&mut window, "Bridges", " 192.0.2.8:443 A5A1B2C3");
     click(&mut window, "Add");
     let set = |value| Order::Ask(Request::Set { key: "tor.bridges".into(), value }, Why::Settings);

@@ -41,7 +41,7 @@ fn a_name_is_checked_while_it_is_typed() {
     window.run();
     window.event(eframe::egui::Event::Text("x".repeat(80)));
     window.run();
-    assert!(says(&window, "This is too long for a name"));
+    assert!(says(&window, "This name is too long"));
     window.key_press(Key::Enter);
     window.run();
     assert!(!matches!(asked(&window), Some(Request::SetName { .. })));
@@ -50,36 +50,36 @@ fn a_name_is_checked_while_it_is_typed() {
 #[test]
 fn who_may_see_me_says_what_it_means() {
     let mut window = settings(filled());
-    assert!(says(&window, "Everybody with torTalk on this Wi-Fi sees your name"));
+    assert!(says(&window, "Everybody using torTalk on this network can see your name"));
     click(&mut window, "Nobody");
     assert_eq!(asked(&window), Some(&Request::Visibility { value: Visible::Nobody }));
     let nobody = SettingsLine { visibility: Visible::Nobody, ..filled::settings() };
     put_settings(&mut window.state_mut().state, nobody);
     window.run();
-    assert!(says(&window, "Nobody on this Wi-Fi finds you, and you find nobody"));
+    assert!(says(&window, "Nobody on this network can find you, and you cannot find them"));
 }
 
 #[test]
 fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     let mut window = settings(filled());
-    window.get_by_label_contains("Relays").click();
+    window.get_by_label_contains("Relays store").click();
     window.run();
-    assert!(says(&window, "Reachable"));
-    assert!(says(&window, "Remembered by its key a6f1c2f35b0f2c0f"));
-    type_into(&mut window, "Address of a relay", "http");
+    assert!(says(&window, "Connected"));
+    assert!(says(&window, "Pinned key: a6f1c2f35b0f2c0f"));
+    type_into(&mut window, "Relay address", "http");
     click(&mut window, "Add");
-    assert!(says(&window, "Write it like this: https://relay.example:8443"));
-    type_into(&mut window, "Address of a relay", "://relay.example:1");
-    assert!(!says(&window, "Write it like this"), "not while it is being mended");
+    assert!(says(&window, "Enter an address like https://relay.example:8443"));
+    type_into(&mut window, "Relay address", "://relay.example:1");
+    assert!(!says(&window, "Enter an address like"), "not while it is being mended");
     click(&mut window, "Add");
-    assert!(says(&window, "Others could listen on the way there"));
+    assert!(says(&window, "This address is not encrypted"));
     assert!(!matches!(asked(&window), Some(Request::AddRelay { .. })));
     click(&mut window, "Allow an unencrypted connection");
     click(&mut window, "Add");
     assert!(matches!(asked(&window), Some(Request::AddRelay { insecure: true, .. })));
     refuse(&mut window, "the disk is full");
     let wrong = window.get_by_label("The disk is full").rect();
-    let field = window.get_by_label("Address of a relay").rect();
+    let field = window.get_by_label("Relay address").rect();
     assert!(wrong.top() > field.top() && wrong.top() < field.bottom() + 40.0);
 
     // It is live.
@@ -89,7 +89,7 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     status.relays = vec![RelayLine { url, state, reason, adopted: false }];
     put_status(&mut window.state_mut().state, status);
     window.run();
-    assert!(says(&window, "It has another key than before"));
+    assert!(says(&window, "The relay's key has changed"));
     click(&mut window, "Remove https://relay.example:8443");
     assert!(matches!(asked(&window), Some(Request::RemoveRelay { .. })));
 }
@@ -97,11 +97,11 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
 #[test]
 fn a_relay_behind_tor_says_why_it_is_not_used() {
     let mut window = settings(filled());
-    window.get_by_label_contains("Relays").click();
+    window.get_by_label_contains("Relays store").click();
     for (state, reason, words) in [
-        (RelayState::NoTor, None, "through Tor only, which does not work now"),
-        (RelayState::Unreachable, Some(Unreached::NotDialled), "which is used with Safety on"),
-        (RelayState::Safety, None, "It has no valid certificate"),
+        (RelayState::NoTor, None, "only through Tor, which is not connected"),
+        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or add this"),
+        (RelayState::Safety, None, "it has no valid certificate"),
     ] {
         let mut status = filled::status();
         let url = status.relays[0].url.clone();
@@ -117,8 +117,8 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     let mut window = settings(filled());
     click(&mut window, "Set…");
     type_into(&mut window, "New passphrase", "otters borrow a piano");
-    type_into(&mut window, "The same again", "otters borrow a pan");
-    assert!(says(&window, "The two differ"));
+    type_into(&mut window, "Confirm passphrase", "otters borrow a pan");
+    assert!(says(&window, "The passphrases do not match"));
     click(&mut window, "Set passphrase");
     let changes = |window: &Window| {
         window
@@ -129,7 +129,7 @@ fn a_passphrase_is_typed_twice_and_then_set() {
             .count()
     };
     assert_eq!(changes(&window), 0, "not while they differ");
-    window.get_by_label("The same again").focus();
+    window.get_by_label("Confirm passphrase").focus();
     window.run();
     window.key_press(Key::Backspace);
     window.key_press(Key::Backspace);
@@ -157,9 +157,9 @@ fn recovery(window: &mut Window, has_one: bool) {
 #[test]
 fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     let mut window = settings(filled());
-    assert!(says(&window, "You have none yet"));
-    assert!(says(&window, "Tell each of them yourself"), "without one there is no other way");
-    click(&mut window, "Make one");
+    assert!(says(&window, "Not created yet"));
+    assert!(says(&window, "Warn each of them yourself"), "without one there is no other way");
+    click(&mut window, "Create");
     assert_eq!(window.state().orders.last(), Some(&Order::Recover(Recover::Make)));
     let sheet = Sheet { code: Secret::new(CODE.into()), address: "mesh:abc".into() };
     window.state_mut().state.hear(News::Sheet(sheet));
@@ -174,10 +174,10 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     assert!(!says(&window, CODE));
     // Another one is made by who has read what it means.
     let orders = window.state().orders.len();
-    click(&mut window, "Make another…");
-    assert!(says(&window, "believe no other"));
+    click(&mut window, "Replace…");
+    assert!(says(&window, "will not accept a new one"));
     assert_eq!(window.state().orders.len(), orders);
-    click(&mut window, "Make another one");
+    click(&mut window, "Create new code");
     assert_eq!(window.state().orders.last(), Some(&Order::Recover(Recover::Make)));
 }
 
@@ -187,19 +187,19 @@ fn whoever_was_robbed_types_the_code_and_is_told_what_is_wrong_with_it() {
     recovery(&mut window, true);
     let code = Code::from_bytes([7; 16]).to_text().to_string();
     // Of the two forms the first is for who was robbed.
-    window.get_all_by_label("What to do…").next().expect("a button").click();
+    window.get_all_by_label("Recover…").next().expect("a button").click();
     window.run();
-    assert!(says(&window, "refuse whoever comes with the old key"));
+    assert!(says(&window, "reject the old one"));
     let other = if code.ends_with('A') { 'B' } else { 'A' };
     type_into(&mut window, "Recovery code", &format!("{}{other}", &code[..38]));
-    assert!(says(&window, "Look at group 8 again"));
-    click(&mut window, "Lock the other one out");
+    assert!(says(&window, "Check group 8 of the code"));
+    click(&mut window, "Replace my key");
     assert!(!window.state().orders.iter().any(|order| matches!(order, Order::Recover(_))));
     type_into(&mut window, "Recovery code", "");
     window.key_press(Key::Backspace);
     window.event(eframe::egui::Event::Text(code[38..].into()));
     window.run();
-    click(&mut window, "Lock the other one out");
+    click(&mut window, "Replace my key");
     let Some(Order::Recover(Recover::Stolen { code: typed, greeting })) =
         window.state().orders.last()
     else {
@@ -210,7 +210,7 @@ fn whoever_was_robbed_types_the_code_and_is_told_what_is_wrong_with_it() {
     window.state_mut().state.hear(News::Told(About::Page, line.into()));
     window.run();
     assert!(says(&window, "This recovery code is not the one of this profile"));
-    assert!(says(&window, "Lock the other one out"), "it can be tried again");
+    assert!(says(&window, "Replace my key"), "it can be tried again");
 }
 
 #[test]
@@ -218,34 +218,34 @@ fn what_holds_later_has_one_button_or_names_the_other_program() {
     let mut state = filled();
     put_settings(&mut state, SettingsLine { restart: true, ..filled::settings() });
     let mut window = settings(state);
-    click(&mut window, "Start torTalk anew");
+    click(&mut window, "Restart torTalk");
     assert_eq!(window.state().orders.last(), Some(&Order::Restart));
     window.state_mut().state.node_is_shared = true;
     window.run();
-    assert!(!says(&window, "Start torTalk anew"));
-    assert!(says(&window, "as soon as that program is started anew"));
+    assert!(!says(&window, "Restart torTalk"));
+    assert!(says(&window, "when that process is restarted"));
 }
 
 #[test]
 fn port_interfaces_and_addresses_are_under_more() {
     let mut window = settings(filled());
-    assert!(!says(&window, "Use every network that fits"));
-    window.get_by_label_contains("More").click();
+    assert!(!says(&window, "Choose network interfaces automatically"));
+    window.get_by_label_contains("Advanced").click();
     window.run();
     type_into(&mut window, "Port", "80");
-    assert!(says(&window, "A port is a number from 1024 to 65535"));
+    assert!(says(&window, "Enter a port from 1024 to 65535"));
     // In one frame, as from a fast hand.
     window.event(eframe::egui::Event::Text("80".into()));
     window.key_press(Key::Enter);
     window.run();
     let set = |key: &str, value: Value| Request::Set { key: key.into(), value };
     assert_eq!(asked(&window), Some(&set("network.tcp_port", json!(8080))));
-    click(&mut window, "Use every network that fits");
+    click(&mut window, "Choose network interfaces automatically");
     assert_eq!(asked(&window), Some(&set("network.interfaces", json!(["wlan0", "eth0", "lo"]))));
     type_into(&mut window, "Address and port", "192.168.1.7");
     window.key_press(Key::Enter);
     window.run();
-    assert!(says(&window, "Write it like this: 192.168.1.7:45454"));
+    assert!(says(&window, "Enter an address like 192.168.1.7:45454"));
     type_into(&mut window, "Address and port", ":45454");
     window.key_press(Key::Enter);
     window.run();
@@ -258,7 +258,7 @@ fn blocked_people_are_found_here() {
     let eve = ContactLine { standing: "blocked".into(), ..contact("eeee0001", "Eve") };
     put_contacts(&mut state, vec![eve]);
     let mut window = settings(state);
-    window.get_by_label_contains("Blocked people").click();
+    window.get_by_label_contains("Blocked users").click();
     window.run();
     click(&mut window, "Unblock");
     assert_eq!(window.state().did.last(), Some(&Action::Unblock(id("eeee0001"))));
@@ -269,7 +269,7 @@ fn the_look_is_changed_in_a_narrow_window_too() {
     let mut state = filled();
     state.act(Action::Go(Page::Settings));
     let mut window = sized(state, vec2(360.0, 3000.0));
-    click(&mut window, "As the system");
+    click(&mut window, "System default");
     click(&mut window, "Dark");
     let Some(Action::Machine(Machine::Prefs(prefs))) = window.state().did.last() else {
         panic!("{:?}", window.state().did)

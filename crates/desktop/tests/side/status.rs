@@ -19,7 +19,7 @@ fn chat_with_relay(relay: serde_json::Value) -> Window {
 
 #[test]
 fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
-    const KEEPS: &str = "the relay keeps your messages";
+    const KEEPS: &str = "messages go to their relay";
     let address = "relay.example:8443";
     assert!(says(&chat_with_relay(json!({ "address": address, "state": "up" })), KEEPS));
     assert!(!says(&chat_with_relay(json!({ "address": address })), KEEPS));
@@ -30,7 +30,7 @@ fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
     assert!(says(&window, "add http://relay.example:8443 under Relays"));
 
     let down = json!({ "address": address, "state": "unreachable", "reason": "timed_out" });
-    assert!(says(&chat_with_relay(down), "cannot be used. No answer."));
+    assert!(says(&chat_with_relay(down), "cannot be used. Not responding."));
 }
 
 #[test]

@@ -126,13 +126,13 @@ fn a_switch_turns_by_keyboard() {
 #[test]
 fn a_dialog_closes_by_esc_and_by_a_click_beside_it() {
     let mut harness = window(Side::Ltr, true, |ui, open| {
-        if *open && dialog(ui, "Add somebody", 300.0, |ui| button(ui, Kind::Main, None, "Go", None))
+        if *open && dialog(ui, "Add contact", 300.0, |ui| button(ui, Kind::Main, None, "Go", None))
         {
             *open = false;
         }
     });
     harness.run();
-    harness.get_by_role_and_label(Role::Dialog, "Add somebody");
+    harness.get_by_role_and_label(Role::Dialog, "Add contact");
     click(&mut harness, 200.0, 150.0);
     assert!(*harness.state(), "a click into it");
     harness.key_press(Key::Escape);

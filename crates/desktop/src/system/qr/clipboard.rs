@@ -27,7 +27,7 @@ pub(super) fn copy(picture: Picture) -> Result<(), NotHere> {
     let [width, height] = picture.size;
     let data = ImageData { width, height, bytes: picture.rgba.into() };
     with_clipboard(|clipboard| clipboard.set_image(data)).map_err(|error| {
-        tracing::debug!(%error, "the clipboard takes no picture");
+        tracing::debug!(%error, "could not copy the image to the clipboard");
         NotHere
     })
 }

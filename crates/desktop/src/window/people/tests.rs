@@ -100,9 +100,9 @@ fn the_first_start_takes_a_name_and_enter() {
     window.run();
     press(&mut window, Key::Enter);
     assert!(window.state().done.is_empty());
-    assert!(says(&window, "Write a name"));
+    assert!(says(&window, "Enter a name"));
     write(&mut window, " Ada ");
-    assert!(!says(&window, "Write a name"));
+    assert!(!says(&window, "Enter a name"));
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done, [Action::Begin("Ada".into())]);
     // While it is made, nothing is made twice.
@@ -138,13 +138,13 @@ fn a_passphrase_is_hidden_until_asked_and_gone_when_it_was_tried() {
     assert_eq!(window.state().done, [Action::Unlock(Secret::new("correct horse".into()))]);
     window.state_mut().state.stage = Stage::Locked { busy: false, wrong: true };
     window.run();
-    assert!(says(&window, "not the passphrase"));
+    assert!(says(&window, "Wrong passphrase"));
     // Nothing brings back what was typed before.
     window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done.len(), 1);
     write(&mut window, "x");
-    assert!(!says(&window, "not the passphrase"));
+    assert!(!says(&window, "Wrong passphrase"));
 }
 
 #[test]
@@ -154,8 +154,8 @@ fn what_is_broken_can_be_tried_again_and_copied() {
     let mut window = window(state, "en", SMALL);
     window.run();
     assert!(says(&window, "Another torTalk"));
-    click(&mut window, "Copy these words");
-    click(&mut window, "Show the folder");
+    click(&mut window, "Copy error details");
+    click(&mut window, "Open profile folder");
     click(&mut window, "Try again");
     let folder = PathBuf::from("/profiles/alice");
     let copied = Machine::Copy("Another torTalk uses this profile.".into());
@@ -176,10 +176,10 @@ fn what_is_saved_and_lost_is_said_before_anything_is_done() {
     let mut window = window(state, "en", USUAL);
     window.run();
     // What is put in keeps its own direction.
-    assert!(says(&window, "Contacts: \u{2068}12\u{2069} saved, \u{2068}1\u{2069} lost"));
-    assert!(says(&window, "Messages: \u{2068}3402\u{2069} saved, \u{2068}?\u{2069} lost"));
-    click(&mut window, "Show the folder");
-    click(&mut window, "Go on with what is saved");
+    assert!(says(&window, "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}1\u{2069} lost"));
+    assert!(says(&window, "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}?\u{2069} lost"));
+    click(&mut window, "Open profile folder");
+    click(&mut window, "Repair and continue");
     click(&mut window, "Try again");
     let folder = PathBuf::from("/profiles/alice");
     let done =
@@ -196,9 +196,9 @@ fn somebody_is_added_by_the_keyboard_alone() {
     assert_eq!(window.state().state.dialog, Some(Dialog::Add));
     window.event(Event::Paste(format!("Here is mine:\n<{INVITE}>\nSee you")));
     window.run();
-    tab_to(&mut window, "What you call them");
+    tab_to(&mut window, "Nickname");
     write(&mut window, "Eve");
-    tab_to(&mut window, "A few words to them");
+    tab_to(&mut window, "Message");
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: INVITE.into(), name: "Eve".into(), text: "Hi".into() };
@@ -221,7 +221,7 @@ fn somebody_is_added_by_the_keyboard_alone() {
     assert_eq!(window.state().state.dialog, None);
     window.key_press_modifiers(Modifiers::COMMAND, Key::N);
     window.run();
-    assert!(!says(&window, "What you call them"), "what was typed is over");
+    assert!(!says(&window, "Nickname"), "what was typed is over");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn a_broken_invite_is_said_before_anything_is_sent() {
     window.run();
     window.event(Event::Paste(INVITE[..90].to_owned()));
     window.run();
-    assert!(says(&window, "The end of this invite is missing"));
+    assert!(says(&window, "This invite is incomplete"));
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done, []);
 }
@@ -271,10 +271,10 @@ fn a_dropped_picture_is_read_wherever_it_falls() {
     assert_eq!(window.state().done, done);
     window.state_mut().state.hear(News::Scanned(vec!["https://example.org".into()]));
     window.run();
-    assert!(says(&window, "There is no invite in this picture"));
+    assert!(says(&window, "No invite found in this image"));
     window.state_mut().state.hear(News::Scanned(vec![INVITE.to_uppercase()]));
     window.run();
-    assert!(says(&window, "This is an invite"));
+    assert!(says(&window, "This invite is valid"));
 }
 
 #[test]
@@ -291,7 +291,7 @@ fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
     shown.state.hear(dropped("finn.png", &[OTHER_INVITE]));
     shown.state.hear(News::ScanOver);
     window.run();
-    for says in ["cat.png. No invite", "note.txt. This is no picture", "eve.png. An invite"] {
+    for says in ["cat.png. No invite", "note.txt. This is no picture", "eve.png. Invite found"] {
         assert!(self::says(&window, says), "{says}");
     }
     click(&mut window, "Say hello");
@@ -309,7 +309,7 @@ fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
     };
     window.state_mut().state.hear(added(INVITED));
     window.run();
-    assert!(says(&window, "in your list already"));
+    assert!(says(&window, "already a contact"));
     click(&mut window, "Say hello");
     assert_eq!(adds(&window), [INVITE, OTHER_INVITE]);
     window.state_mut().state.hear(added(OTHER_INVITED));
@@ -321,16 +321,16 @@ fn of_several_pictures_each_is_named_and_one_after_the_other_taken() {
 fn the_camera_is_offered_where_there_is_one() {
     let mut window = window(with(Dialog::Add), "en", USUAL);
     window.run();
-    assert!(!says(&window, "Scan with the camera"));
+    assert!(!says(&window, "Scan QR code"));
     window.state_mut().state.hear(News::HasCamera(true));
     window.run();
-    click(&mut window, "Scan with the camera");
+    click(&mut window, "Scan QR code");
     assert_eq!(window.state().done, [Action::Machine(Machine::Camera(true))]);
 }
 
 #[test]
 fn what_came_of_something_stands_where_it_was_done() {
-    for (label, half) in [("Save picture", "Show yours"), ("Open a picture", "Take theirs")] {
+    for (label, half) in [("Save image", "Your invite"), ("Open image", "Enter an invite")] {
         let mut window = window(with(Dialog::Add), "en", USUAL);
         window.run();
         click(&mut window, label);
@@ -353,9 +353,9 @@ fn numbers_that_differ_take_the_mark_away_and_say_what_to_do() {
     let mut window = window(state, "en", SMALL);
     window.run();
     assert!(says(&window, number));
-    click(&mut window, "They differ");
+    click(&mut window, "They do not match");
     assert_eq!(window.state().done, [Action::Verify(bob(), false)]);
-    assert!(says(&window, "Read one line again"));
+    assert!(says(&window, "Check the numbers again"));
     click(&mut window, "Block this contact");
     assert_eq!(window.state().done.last(), Some(&Action::Block(bob())));
 }
@@ -386,7 +386,7 @@ fn somebody_nearby_hears_a_few_words() {
     assert_eq!(window.state().done, [add]);
     window.state_mut().state.nearby.clear();
     window.run();
-    assert!(says(&window, "They are not near any more"));
+    assert!(says(&window, "They are no longer nearby"));
 }
 
 #[test]
@@ -504,6 +504,6 @@ fn who_was_blocked_can_be_let_in_again() {
     shown.state.people.insert(stranger(), contact);
     shown.state.requests.clear();
     window.run();
-    click(&mut window, "Let them ask again");
+    click(&mut window, "Unblock");
     assert_eq!(window.state().done.last(), Some(&Action::Unblock(stranger())));
 }

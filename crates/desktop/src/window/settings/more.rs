@@ -22,8 +22,10 @@ const PORT_MIN: u16 = 1024;
 pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let Some(settings) = &desk.scene.state.settings else { return };
     group(ui, "", |ui| {
-        let (more, means) =
-            (desk.scene.words.say("more"), desk.scene.words.say("settings-more-means"));
+        let (more, means) = (
+            desk.scene.words.say("settings-advanced"),
+            desk.scene.words.say("settings-more-means"),
+        );
         if row_button(ui, &more, &means).clicked() {
             desk.fold(Part::More);
         }

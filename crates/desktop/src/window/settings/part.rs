@@ -105,7 +105,7 @@ impl Part {
             Self::Lost => "settings-lost",
             Self::Relays => "settings-relays",
             Self::Bridges => "settings-bridges",
-            Self::More => "more",
+            Self::More => "settings-advanced",
             Self::Port => "settings-port",
             Self::Interfaces => "settings-interfaces",
             Self::Peers => "settings-peers",

@@ -72,7 +72,7 @@ fn who_reads_further_up_is_not_moved_and_can_go_back() {
     assert_eq!(place(&window, "Number 35."), before);
     click(&mut window, "new message below");
     assert!(is_in_view(&window, "One more"));
-    assert_eq!(place(&window, "To the newest"), None);
+    assert_eq!(place(&window, "Scroll to the latest"), None);
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn what_came_late_is_found_from_the_end() {
     assert!(is_in_view(&window, "Number 60.") && !is_in_view(&window, "Long under way."));
     assert_eq!(window.state().state.unread(), 1);
     click(&mut window, "new message above");
-    for words in ["Number 5.", "New", "Long under way.", "Number 6.", "Written"] {
+    for words in ["Number 5.", "New", "Long under way.", "Number 6.", ", received"] {
         assert!(is_in_view(&window, words), "{words}");
     }
     assert_eq!(window.state().state.unread(), 0);
@@ -124,11 +124,11 @@ fn a_search_leads_to_its_hits_and_back() {
     assert!(is_in_view(&window, "Another needle") && is_in_view(&window, "1\u{2069} of"));
     press(&mut window, Modifiers::NONE, Key::Enter);
     assert!(is_in_view(&window, "The needle") && is_in_view(&window, "Number 101."));
-    click(&mut window, "The one below");
+    click(&mut window, "Next result");
     assert!(is_in_view(&window, "Another needle"));
     press(&mut window, Modifiers::NONE, Key::Escape);
     assert_eq!(window.state().state.search.words, "");
-    click(&mut window, "To the newest message");
+    click(&mut window, "Scroll to the latest message");
     assert!(is_in_view(&window, "Number 900."));
 }
 
@@ -152,7 +152,7 @@ fn what_was_read_stays_until_another_part_is_here() {
     assert!(is_in_view(&window, "Number 100.") && !is_in_view(&window, "Number 900."));
 
     window.state_mut().node.late = Some(Vec::new());
-    click(&mut window, "To the newest message");
+    click(&mut window, "Scroll to the latest message");
     assert!(is_in_view(&window, "Number 100."), "the end is on its way");
     answer(&mut window);
     assert!(is_in_view(&window, "Number 900."));
@@ -167,7 +167,7 @@ fn addresses_ask_first_and_invites_open_add() {
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Link(url.into())));
     assert!(place(&window, "It leads to \u{2068}evil.example\u{2069}").is_some());
-    click(&mut window, "Copy the address");
+    click(&mut window, "Copy link");
     assert_eq!((copied(&window), &window.state().state.dialog), (Some(url), &None));
     window.get_by_label(&invite).click();
     window.run();
@@ -214,7 +214,7 @@ fn messages_are_reached_by_the_keyboard() {
     let mut window = talk(Node::with([said("in", url, 3), said("out", "Mine", 2)]));
     press(&mut window, Modifiers::SHIFT, Key::Tab);
     press(&mut window, Modifiers::NONE, Key::Enter);
-    assert!(place(&window, "Where is my message?").is_some(), "its state comes first");
+    assert!(place(&window, "Delivery details").is_some(), "its state comes first");
     press(&mut window, Modifiers::NONE, Key::Escape);
     let focused =
         |window: &Window, words: &str| find(window, words).is_some_and(|node| node.is_focused());
@@ -256,20 +256,20 @@ fn what_is_special_about_a_message_is_said() {
         state.people.get_mut(&who()).expect("Bob").missing = 2;
     });
     let both =
-        format!("Written \u{2068}{}\u{2069}, came \u{2068}{}", time(NOW - 6_000_000), time(NOW));
+        format!("Sent \u{2068}{}\u{2069}, received \u{2068}{}", time(NOW - 6_000_000), time(NOW));
     for words in [
         &*both,
-        &format!("Written \u{2068}{}", time(NOW + 3_600_000)),
+        &format!("Sent \u{2068}{}", time(NOW + 3_600_000)),
         "needs a newer version",
-        "messages before this one have not come yet",
-        "You asked",
+        "earlier messages have not arrived yet",
+        "You sent",
         "Today",
     ] {
         assert!(place(&window, words).is_some(), "{words}");
     }
     window.state_mut().state.people.get_mut(&who()).expect("Bob").missing = 0;
     window.run();
-    assert_eq!(place(&window, "before this one"), None);
+    assert_eq!(place(&window, "earlier message"), None);
 }
 
 #[test]
@@ -285,11 +285,11 @@ fn the_header_says_whether_somebody_is_there() {
     }
     says(&mut window, "messages wait for them or a mutual contact", |_| {});
     says(&mut window, "will try their relay", |state| bob(state).relays = 1);
-    says(&mut window, "nothing leaves until Tor works", |state| {
+    says(&mut window, "messages wait until Tor is connected", |state| {
         *state.safety = crate::window::access::cut_off();
     });
-    says(&mut window, "Here now", |state| bob(state).here = true);
-    says(&mut window, "Has not accepted yet", |state| {
+    says(&mut window, "Connected", |state| bob(state).here = true);
+    says(&mut window, "Contact request pending", |state| {
         bob(state).has_card = false;
     });
     says(&mut window, "Unblock", |state| bob(state).blocked = true);
@@ -299,7 +299,7 @@ fn the_header_says_whether_somebody_is_there() {
 fn the_menu_of_the_header_does_what_it_says() {
     let mut window = talk(Node::default());
     for (words, dialog) in [
-        ("Is this really", Dialog::Verify(who())),
+        ("Verify", Dialog::Verify(who())),
         ("Rename", Dialog::Rename(who())),
         ("Block", Dialog::Block(who())),
         ("Remove from contacts", Dialog::Remove(who())),
@@ -315,7 +315,7 @@ fn the_menu_of_the_header_does_what_it_says() {
     assert!(window.state().state.notes.is_muted(&who()));
     click(&mut window, "More");
     press(&mut window, Modifiers::NONE, Key::Escape);
-    assert_eq!(place(&window, "Make sounds again"), None);
+    assert_eq!(place(&window, "Unmute"), None);
 }
 
 #[test]
@@ -323,9 +323,9 @@ fn before_the_first_contact_it_says_what_to_do() {
     let mut state = Node::default().open(node::bob());
     state.people.clear();
     let mut empty = window(state, Node::default());
-    assert!(place(&empty, "Nobody here yet").is_some());
-    click(&mut empty, "Add somebody");
+    assert!(place(&empty, "No contacts yet").is_some());
+    click(&mut empty, "Add contact");
     assert_eq!(empty.state().state.dialog, Some(Dialog::Add));
     let some = window(Node::default().open(node::bob()), Node::default());
-    assert!(place(&some, "Choose a chat").is_some());
+    assert!(place(&some, "Select a chat").is_some());
 }

@@ -58,7 +58,7 @@ fn every_state_is_said_in_words() {
         let steps = kind.map(|kind| evidence(kind, None, 1)).into_iter().collect();
         let mut window = sent(state, steps);
         click(&mut window, note);
-        says(&window, &["Where is my message?", next]);
+        says(&window, &["Delivery details", next]);
     }
 }
 
@@ -68,13 +68,13 @@ fn a_message_can_be_given_up_and_sent_anew() {
     click(&mut window, "With \u{2068}Carol");
     says(
         &window,
-        &["\u{2068}Carol\u{2069} has not met \u{2068}Bob\u{2069} yet", "may still bring it"],
+        &["\u{2068}Carol\u{2069} has not met \u{2068}Bob\u{2069} yet", "may still arrive"],
     );
-    click(&mut window, "Stop sending it");
+    click(&mut window, "Cancel sending");
     assert_eq!(window.state().node.messages[0].state.as_deref(), Some("cancelled"));
-    click(&mut window, "Send it again");
+    click(&mut window, "Send again");
     assert_eq!(window.state().node.messages.len(), 2);
-    assert_eq!(place(&window, "Where is my message?"), None);
+    assert_eq!(place(&window, "Delivery details"), None);
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn a_text_that_is_too_long_says_so_and_does_not_leave() {
     let text = format!("{}üü", "x".repeat(TEXT_BYTES_MAX - 1));
     window.state_mut().state.act(Action::Draft(who(), text));
     window.run();
-    assert!(place(&window, "Too long by \u{2068}2\u{2069} letters").is_some());
+    assert!(place(&window, "\u{2068}2\u{2069} characters too long").is_some());
     press(&mut window, Modifiers::NONE, Key::Enter);
     assert!(texts(&window).is_empty());
     press(&mut window, Modifiers::NONE, Key::Backspace);
@@ -79,7 +79,7 @@ fn what_was_not_sent_comes_back_into_the_field() {
     click(&mut window, "Not sent");
     assert!(place(&window, "The disk is full").is_some());
     window.state_mut().node.refuses = None;
-    click(&mut window, "Send it again");
+    click(&mut window, "Send again");
     assert_eq!(texts(&window).last(), Some(&"lost?"));
     assert_eq!(place(&window, "Not sent"), None);
 
@@ -100,10 +100,10 @@ fn a_text_over_the_limit_is_shortened_in_the_field() {
         state.notes.unsent.push(unsent);
     });
     click(&mut window, "Too long to send");
-    click(&mut window, "Shorten it and send again");
-    assert!(place(&window, "Too long by").is_some());
+    click(&mut window, "Shorten and send again");
+    assert!(place(&window, "character too long").is_some());
     press(&mut window, Modifiers::NONE, Key::Backspace);
-    assert_eq!(place(&window, "Too long by"), None);
+    assert_eq!(place(&window, "character too long"), None);
     press(&mut window, Modifiers::NONE, Key::Enter);
     assert_eq!(texts(&window)[0].len(), TEXT_BYTES_MAX);
 }
