@@ -6,7 +6,6 @@ mod close_prompt;
 mod idle;
 mod visibility;
 
-use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -17,6 +16,7 @@ use crate::input::InputQueue;
 use crate::look::theme::Motion;
 use crate::look::{self, Side};
 use crate::machine::Surroundings;
+pub use crate::options::Options;
 use crate::prefs::{Animations, Prefs, Theme};
 use crate::state::{About, Action, Dialog, Export, Machine, News, Order, Stage, State};
 use crate::system::sheet;
@@ -30,19 +30,6 @@ pub(crate) use visibility::{Raising, WindowRequest};
 
 /// Drafts are written down this long after the last change at the latest.
 const NOTES_EVERY: Duration = Duration::from_secs(2);
-
-/// What the program was started with.
-#[derive(Debug, Clone, Default)]
-pub struct Options {
-    /// The profile's folder; without it the one that there is.
-    pub profile: Option<PathBuf>,
-    /// A `mesh:` address to add.
-    pub invite: Option<String>,
-    /// Start in the background.
-    pub hidden: bool,
-    /// Where profiles and [`Prefs`] are; without it the platform's own folder.
-    pub folder: Option<PathBuf>,
-}
 
 /// The program in its window.
 pub struct App {

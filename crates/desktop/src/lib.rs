@@ -17,6 +17,7 @@ pub mod backend;
 mod input;
 pub mod look;
 pub mod machine;
+mod options;
 pub mod prefs;
 mod shell;
 mod start;

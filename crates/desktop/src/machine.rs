@@ -8,8 +8,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use eframe::egui::{Context, IconData, ViewportCommand};
 
-use crate::app::Options;
 use crate::backend::{Tell, folder_of_profiles};
+use crate::options::Options;
 use crate::prefs::{self, Notifications, Prefs};
 use crate::say;
 use crate::state::{About, Export, Machine, News, PersonId, Picture};

@@ -14,6 +14,7 @@ use crate::state::{Action, Dialog, Machine, Page, Stage, State};
 use crate::words::Words;
 
 mod edit_menu;
+mod finding_text;
 pub mod people;
 mod presence;
 pub mod quick;

@@ -123,6 +123,13 @@ impl From<usize> for Value<'_> {
     }
 }
 
+/// A line of the node, which begins small, as a sentence.
+pub fn sentence(line: &str) -> String {
+    let mut letters = line.chars();
+    let first = letters.next();
+    first.into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
 fn bundle(code: &str) -> FluentBundle<FluentResource> {
     let language: LanguageIdentifier = code.parse().expect("the codes are ours");
     let mut bundle = FluentBundle::new_concurrent(vec![language]);

@@ -13,6 +13,7 @@ mod insertion;
 mod masked;
 pub mod places;
 pub mod registry;
+pub mod selection;
 
 #[cfg(test)]
 mod tests;

@@ -13,7 +13,7 @@ pub use field::{Field, entered, select_all};
 pub use person::{Face, avatar, here_dot};
 pub use rows::{Lead, badge, choice, group, list_row, menu_row, on_off, progress, row, row_button};
 pub use surface::{card, close_button, dialog, menu, popup};
-pub use words::{Anchor, galley, label, line, paint, tip, words};
+pub use words::{Anchor, flow, galley, label, line, paint, tip, words};
 
 use eframe::egui::{
     Color32, CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,

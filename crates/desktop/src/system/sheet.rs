@@ -23,9 +23,7 @@ const NAMES_MAX: usize = 100;
 /// The sheet as plain text.
 pub fn text(code: &str, address: &str) -> Zeroizing<String> {
     let advice = ADVICE.join("\n");
-    Zeroizing::new(format!(
-        "{TITLE}\n\nRecovery code:\n{code}\n\nInvite:\n{address}\n\n{advice}\n"
-    ))
+    Zeroizing::new(format!("{TITLE}\n\nRecovery code:\n{code}\n\nInvite:\n{address}\n\n{advice}\n"))
 }
 
 /// The sheet as a PDF file.

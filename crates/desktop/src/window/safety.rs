@@ -3,12 +3,14 @@
 use eframe::egui::Color32;
 use tortalk_client::doctor;
 use tortalk_client::words::safety::{Reach, Stand};
+use tortalk_node::control::protocol::NetworkLine;
 
 use super::Scene;
-use super::settings::answer;
+use super::finding_text::answer;
 use crate::look::icons::Icon;
 use crate::look::theme::Tokens;
 use crate::say;
+use crate::state::{Action, Page};
 
 /// How it stands, as people see it.
 pub(super) struct Shown {
@@ -64,5 +66,14 @@ impl Shown {
         }
         let id = if self.id == "idle" { "off" } else { self.id };
         scene.words.say(&format!("side-safety-{id}-means")).into_owned()
+    }
+}
+
+/// What lets people be found on the network that one is on; with several one chooses.
+pub(super) fn trust(untrusted: &[&NetworkLine]) -> Option<Action> {
+    match untrusted {
+        [] => None,
+        [network] => Some(Action::Trust(network.interface.clone(), true)),
+        _ => Some(Action::Go(Page::Safety)),
     }
 }

@@ -22,8 +22,6 @@ mod recovery;
 mod safety;
 mod strength;
 
-pub(super) use finding::answer;
-pub(super) use network::trust;
 pub use part::Part;
 
 /// What these pages remember between frames.

@@ -21,8 +21,7 @@ mod safety;
 
 use entries::Entry;
 pub use names::Names;
-pub use notice::{notices, sentence, warning_bar};
-pub use rows::flow;
+pub use notice::{notices, warning_bar};
 
 /// The height of the part above the list.
 const HEAD: f32 = 64.0;

@@ -25,6 +25,7 @@ mod scroll;
 mod select;
 pub(super) mod steps;
 mod view;
+mod view_state;
 
 #[cfg(test)]
 mod tests;
@@ -40,7 +41,7 @@ pub struct Memory {
     /// The menu of the header is open.
     menu: bool,
     find: find::Memory,
-    view: view::Memory,
+    view: view_state::Memory,
     compose: compose::Memory,
 }
 

@@ -3,8 +3,8 @@
 use eframe::egui::text::CCursorRange;
 use eframe::egui::{Event, Id, PointerButton, Rect, Ui, ViewportCommand};
 
-use super::field::{select, selection};
 use super::registry::{self, Command, Popup};
+use super::selection::{select, selection};
 
 /// The menu state of one field during one frame.
 pub(super) struct ContextMenu {

@@ -197,7 +197,7 @@ impl<'a> Field<'a> {
 
 /// Focuses a field and selects its text, so that typing replaces it.
 pub fn select_all(ui: &Ui, response: &Response, text: &str) {
-    field::select(ui, response.id, Some(CCursorRange::select_all_str(text)));
+    crate::look::text::selection::select(ui, response.id, Some(CCursorRange::select_all_str(text)));
 }
 
 /// Whether Enter was pressed in this field, without Shift or another key that is held.

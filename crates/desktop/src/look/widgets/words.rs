@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use eframe::egui::{
-    Align, Align2, Color32, Galley, Pos2, Rect, Response, Role, Sense, Ui, WidgetInfo,
+    Align, Align2, Color32, Galley, Pos2, Rect, Response, Role, Sense, Ui, UiBuilder, WidgetInfo,
 };
 
 use crate::look::{
@@ -106,4 +106,11 @@ pub fn tip(response: Response, text: &str) -> Response {
         let t = theme::of(ui);
         label(ui, Type::Small, t.text, text);
     })
+}
+
+/// Words in as many lines as they need, from the top of a place on. The layout of `ui`
+/// does not notice them.
+pub fn flow(ui: &mut Ui, rect: Rect, step: Type, ink: Color32, text: &str) {
+    let place = UiBuilder::new().max_rect(rect).layout(Side::of(ui).column());
+    label(&mut ui.new_child(place), step, ink, text);
 }

@@ -43,7 +43,7 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
             let at = side.start(rect, 0.0);
             widgets::words(ui, at, Anchor::Start, Type::Strong, t.text, keys, 140.0);
             let (_, rest) = side.split(rect.shrink2(vec2(0.0, 6.0)), 148.0);
-            crate::window::side::flow(ui, rest, Type::Body, t.soft, &does);
+            widgets::flow(ui, rest, Type::Body, t.soft, &does);
         }
         if widgets::close_button(ui, &scene.words.say("close")) {
             out.push(Action::Close);

@@ -8,7 +8,7 @@ use crate::look::Side;
 use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Field, Kind, Lead, entered, menu_row, row};
-use crate::window::side::sentence;
+use crate::words::sentence;
 
 /// Words need at least this much beside a control.
 const WORDS_MIN: f32 = 160.0;

@@ -1,29 +1,14 @@
 //! What `doctor` has found, in the words of the person.
 
 use eframe::egui::{Color32, Sense, Ui, vec2};
-use tortalk_client::doctor::Value;
 
 use crate::look::Side;
 use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Tokens, Type};
-use crate::look::widgets;
-use crate::say;
+use crate::look::widgets::{self, flow};
 use crate::state::{Finding, Verdict};
-use crate::window::side::{flow, sentence};
-use crate::words::{self, Words};
-
-const MINUTE: u64 = 60_000;
-const TWO_HOURS: u64 = 2 * 60 * MINUTE;
-const TWO_DAYS: u64 = 48 * 60 * MINUTE;
-
-/// What is so, and what to do about it, if anything.
-pub(in crate::window) fn answer(words: &Words, finding: &Finding) -> (String, String) {
-    translated(words, finding).unwrap_or_else(|| {
-        // `doctor` puts a colon between them.
-        let (is, to_do) = finding.line.split_once(": ").unwrap_or((&finding.line, ""));
-        (sentence(is), sentence(to_do))
-    })
-}
+use crate::window::finding_text::translated;
+use crate::words::{Words, sentence};
 
 /// One thing that was looked at, and how it is.
 pub(super) fn row(ui: &mut Ui, words: &Words, finding: &Finding) {
@@ -52,40 +37,5 @@ const fn sign(t: &Tokens, verdict: Verdict) -> (Icon, Color32) {
         Verdict::Wrong => (Icon::X, t.warn),
         Verdict::Note => (Icon::Info, t.soft),
         Verdict::Good => (Icon::Check, t.good),
-    }
-}
-
-/// The two lines of its text. What has none is said in English.
-fn translated(words: &Words, finding: &Finding) -> Option<(String, String)> {
-    if finding.id.starts_with("relay-")
-        && let Some(Value::Text(url)) = finding.values.get("url")
-    {
-        // How it stands with a relay is said in the settings, too.
-        return Some((url.clone(), words.find(&format!("settings-{}", finding.id), &[])?));
-    }
-    let texts: Vec<(&'static str, String)> =
-        finding.values.iter().map(|(name, value)| (*name, in_words(words, name, value))).collect();
-    let with: Vec<(&'static str, words::Value<'_>)> =
-        texts.iter().map(|(name, text)| (*name, text.into())).collect();
-    let text = words.find(&format!("doctor-{}", finding.id), &with)?;
-    let (is, to_do) = text.split_once('\n').unwrap_or((&text, ""));
-    Some((is.to_owned(), to_do.to_owned()))
-}
-
-fn in_words(words: &Words, name: &str, value: &Value) -> String {
-    let ms = match (name, value) {
-        (_, Value::Span(ms)) => ms,
-        ("whose", Value::Text(whose)) if whose.is_empty() => {
-            return words.say("doctor-relay").into_owned();
-        }
-        ("error", Value::Text(error)) => return sentence(error),
-        _ => return value.to_string(),
-    };
-    // As `doctor` rounds it in English.
-    let ms = ms.saturating_add(MINUTE / 2);
-    match ms {
-        0..TWO_HOURS => say!(words, "doctor-minutes", count = ms / MINUTE),
-        TWO_HOURS..TWO_DAYS => say!(words, "doctor-hours", count = ms / (60 * MINUTE)),
-        _ => say!(words, "doctor-days", count = ms / (24 * 60 * MINUTE)),
     }
 }

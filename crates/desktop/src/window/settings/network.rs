@@ -1,7 +1,7 @@
 //! "Why do I see nobody?": the answer first, then what to do, then all that was looked at.
 
 use eframe::egui::{Ui, vec2};
-use tortalk_node::control::protocol::{NetworkLine, RelayState, Visible};
+use tortalk_node::control::protocol::{RelayState, Visible};
 
 use super::{Desk, Part, finding, open_at, page};
 use crate::look::icons::Icon;
@@ -9,6 +9,8 @@ use crate::look::theme;
 use crate::look::widgets::{self, Kind, group, row};
 use crate::say;
 use crate::state::{Action, Dialog, Finding, Page, State, Verdict};
+use crate::window::finding_text;
+use crate::window::safety::trust;
 
 /// What the page remembers between frames.
 #[derive(Default)]
@@ -84,7 +86,7 @@ fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
     let hidden = settings.is_some_and(|settings| settings.visibility == Visible::Nobody);
     let (ink, glyph, title, more) = match first {
         Some(finding) => {
-            let (is, to_do) = finding::answer(words, finding);
+            let (is, to_do) = finding_text::answer(words, finding);
             (t.warn, Icon::Wifi, is, to_do)
         }
         None if state.findings.all.is_empty() => {
@@ -136,15 +138,6 @@ fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
         }
     });
     ui.add_space(32.0);
-}
-
-/// What lets people be found on the network that one is on; with several one chooses.
-pub(in crate::window) fn trust(untrusted: &[&NetworkLine]) -> Option<Action> {
-    match untrusted {
-        [] => None,
-        [network] => Some(Action::Trust(network.interface.clone(), true)),
-        _ => Some(Action::Go(Page::Safety)),
-    }
 }
 
 /// Who is linked, how it stands with relays, what is carried.

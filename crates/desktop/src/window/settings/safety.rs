@@ -10,13 +10,14 @@ use tortalk_client::words::safety::Stand;
 use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WhichTor};
 
 use super::controls::{Says, field, inside, is_there};
-use super::{Desk, Part, answer, page};
+use super::{Desk, Part, page};
 use crate::look::Side;
 use crate::look::icons::Icon;
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Kind, group, on_off, row};
 use crate::say;
 use crate::state::Action;
+use crate::window::finding_text::answer;
 use crate::window::safety::Shown;
 
 pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {

@@ -8,7 +8,7 @@ use super::{Memory, Scene};
 use crate::look::theme::{self, Type};
 use crate::look::widgets;
 use crate::state::{Action, Dialog, Near, Page, Person, PersonId};
-use crate::window::settings::trust;
+use crate::window::safety::trust;
 
 /// People who ask that are shown before somebody wants to see all: a crowd of strangers
 /// does not push friends out of view.

@@ -3,13 +3,13 @@
 use eframe::egui::{Rect, Ui, vec2};
 use tortalk_node::control::protocol::Elsewhere;
 
-use super::rows::flow;
 use crate::look::Side;
 use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Type};
 use crate::look::widgets;
 use crate::state::{About, Action, Outcome};
 use crate::window::Scene;
+use crate::words::sentence;
 
 /// Paints what there is, and returns the rest of `all`.
 pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
@@ -79,13 +79,6 @@ pub fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     ui.painter().rect_filled(bar, 0, widgets::mix(t.page, t.warn, 0.15));
     icon(ui, side.at(bar, 24.0, 22.0), 20.0, Icon::TriangleAlert, t.warn);
     let place = side.between(bar, 44.0, 44.0 + room).shrink2(vec2(0.0, 12.0));
-    flow(ui, place, Type::Body, t.text, line);
+    widgets::flow(ui, place, Type::Body, t.text, line);
     (bar, all.with_min_y(bar.bottom()))
-}
-
-/// A line of the node, which begins small, as a sentence.
-pub fn sentence(line: &str) -> String {
-    let mut letters = line.chars();
-    let first = letters.next();
-    first.into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

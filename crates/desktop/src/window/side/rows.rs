@@ -2,7 +2,7 @@
 
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
-use eframe::egui::{Color32, Key, Rect, Response, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Color32, Key, Rect, Response, Ui, pos2, vec2};
 use tortalk_node::control::protocol::{MessageLine, RequestedLine};
 
 use super::entries::{Entry, chosen};
@@ -90,14 +90,7 @@ fn asks_for_menu(ui: &Ui, row: &Response) -> Option<(Rect, bool)> {
 fn words(ui: &mut Ui, step: Type, above: f32, text: &str) {
     let rect = ui.max_rect().shrink2(vec2(16.0, 0.0));
     let soft = theme::of(ui).soft;
-    flow(ui, rect.with_min_y(rect.top() + above), step, soft, text);
-}
-
-/// Words in as many lines as they need, from the top of a place on. The layout of `ui`
-/// does not notice them.
-pub fn flow(ui: &mut Ui, rect: Rect, step: Type, ink: Color32, text: &str) {
-    let place = UiBuilder::new().max_rect(rect).layout(Side::of(ui).column());
-    widgets::label(&mut ui.new_child(place), step, ink, text);
+    widgets::flow(ui, rect.with_min_y(rect.top() + above), step, soft, text);
 }
 
 /// A line of accent that leads on.

@@ -4,7 +4,7 @@ use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::MessageLine;
 
 use super::steps::{self, Remedy, Step};
-use super::view::Memory;
+use super::view_state::Memory;
 use super::{Talk, compose};
 use crate::look::Side;
 use crate::look::icons::{self, State as Sign};

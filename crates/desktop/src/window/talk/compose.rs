@@ -8,10 +8,10 @@ use tortalk_node::TEXT_BYTES_MAX;
 
 use super::Talk;
 use super::emoji_picker::{Outcome, Picker};
-use super::view::column;
+use super::view_state::column;
 use crate::look::Side;
 use crate::look::icons::{Icon, icon};
-use crate::look::text::field::{select, selection};
+use crate::look::text::selection::{select, selection};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{
     Anchor, Field, Kind, button, entered, focus_ring, hit, hover, icon_button, mix, tip, words,

@@ -10,7 +10,7 @@ use eframe::egui::{
 use super::Talk;
 use super::list::{Entry, Key, List};
 use super::select::{Point, Selection, word};
-use super::view::Memory;
+use super::view_state::Memory;
 use crate::look::text::places;
 use crate::state::{Action, Machine};
 use crate::words::when;

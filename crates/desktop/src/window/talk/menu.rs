@@ -6,7 +6,7 @@ use super::Talk;
 use super::list::{Entry, List};
 use super::mark;
 use super::steps::{self, Remedy};
-use super::view::Memory;
+use super::view_state::Memory;
 use crate::look::icons::Icon;
 use crate::look::widgets::{Lead, menu, menu_row};
 use crate::state::{Action, Machine};

@@ -8,7 +8,7 @@ use eframe::egui::{
 use super::Talk;
 use super::list::{Key, List};
 use super::roll::{Place, View};
-use super::view::{Memory, column};
+use super::view_state::{Memory, column};
 use crate::look::icons::{Icon, icon};
 use crate::look::widgets::{badge, focus_ring, hit, hover, mix, tip};
 use crate::look::{Side, theme};

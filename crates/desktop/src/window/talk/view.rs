@@ -1,7 +1,7 @@
 //! The messages in view: which they are, what somebody does with them, and when more of
 //! the conversation is to be read.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use eframe::egui::{PointerButton, Rect, Sense, Ui, UiBuilder, pos2};
@@ -10,72 +10,16 @@ use super::bubble::{Bubble, Look};
 use super::list::{Entry, Key, List};
 use super::mark::{self, Text};
 use super::roll::{self, Place, Spot, View};
-use super::select::Selection;
+use super::view_state::{Memory, column};
 use super::{Talk, links, menu, scroll, steps};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{Anchor, words};
 use crate::state::{Action, Dialog, End, Thread, Toward};
 
-/// Lines of a conversation do not grow with the window: they would be hard to read.
-const COLUMN_MAX: f32 = 760.0;
 /// When there are fewer messages than this beyond the view, the next page is asked for.
 const AHEAD: usize = 40;
 /// How long a message shows that a search has led to it.
 const LIT_SECONDS: f64 = 2.0;
-
-/// What is remembered of a conversation while it is open.
-#[derive(Default)]
-pub(super) struct Memory {
-    /// What is in view; `None` until there are messages.
-    pub(super) place: Option<Place>,
-    /// The part of the conversation in which that is.
-    part: u32,
-    /// The next part is to be shown from its end.
-    down: bool,
-    /// The newest message is among those that were read.
-    pub(super) whole: bool,
-    /// A message to be kept in the middle until what is around it was read.
-    aim: Option<u64>,
-    /// A hit of a search, until this time.
-    lit: Option<(Key, f64)>,
-    /// What is marked.
-    pub(super) selection: Option<Selection>,
-    /// The message whose card is open, and where its state stands.
-    pub(super) card: Option<(Key, Rect)>,
-    /// The message whose menu is open, and where it was asked for.
-    pub(super) menu: Option<(Key, Rect)>,
-    /// How far the view is to move in the next frame.
-    pub(super) push: f32,
-    /// The first message that came while nobody looked: it was kept in view.
-    held: Option<u64>,
-    /// It was moved in this frame.
-    moved: bool,
-    /// Messages that were with so many people when their names were asked for.
-    asked: BTreeSet<(Key, Option<u32>)>,
-}
-
-impl Memory {
-    /// Goes to the newest message, also when it was not read yet.
-    pub(super) fn go_down(&mut self, talk: &Talk<'_>, out: &mut Vec<Action>) {
-        self.aim = None;
-        if self.whole {
-            self.place = Some(Place::End);
-        } else {
-            self.down = true;
-            out.push(Action::Latest(talk.who.clone()));
-        }
-    }
-}
-
-/// The place of the texts in a view of this width.
-pub(super) fn column(view: Rect) -> Rect {
-    let side = if view.width() < 560.0 { 12.0 } else { 24.0 };
-    let width = (view.width() - 2.0 * side).min(COLUMN_MAX);
-    Rect::from_x_y_ranges(
-        view.center().x - width / 2.0..=view.center().x + width / 2.0,
-        view.y_range(),
-    )
-}
 
 /// Paints the messages.
 pub(super) fn show(

@@ -11,7 +11,7 @@ use eframe::egui::{
 };
 use unicode_bidi::{BidiClass, bidi_class};
 
-use super::lines::Atom;
+use super::atom::Atom;
 
 pub(super) fn shift(row: &mut Row, by: f32) {
     row.glyphs.iter_mut().for_each(|glyph| glyph.pos.x += by);

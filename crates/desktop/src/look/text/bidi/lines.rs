@@ -12,6 +12,7 @@ use unicode_bidi::{BidiClass, BidiInfo, bidi_class};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::{
+    atom::{Atom, Kind},
     compose::{compose, shift},
     in_rtl_script, part,
 };
@@ -20,26 +21,6 @@ pub(super) struct Line {
     pub(super) row: PlacedRow,
     pub(super) width: f32,
     pub(super) rtl: bool,
-}
-
-/// The smallest thing that moves as a whole.
-pub(super) struct Atom {
-    pub(super) range: Range<usize>,
-    kind: Kind,
-    pub(super) galley: Arc<Galley>,
-    pub(super) width: f32,
-    may_break_after: bool,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Space,
-    /// Letters that epaint shapes in the direction that they have here.
-    Word {
-        rtl: bool,
-    },
-    /// One cluster that must not be joined with others before epaint sees it.
-    Sign,
 }
 
 fn kind_of(cluster: &str, rtl: bool) -> Kind {

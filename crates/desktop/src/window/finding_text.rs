@@ -1,0 +1,55 @@
+//! Localised text for the findings of `doctor`.
+
+use tortalk_client::doctor::Value;
+
+use crate::say;
+use crate::state::Finding;
+use crate::words::{self, Words, sentence};
+
+const MINUTE: u64 = 60_000;
+const TWO_HOURS: u64 = 2 * 60 * MINUTE;
+const TWO_DAYS: u64 = 48 * 60 * MINUTE;
+
+/// What is so, and what to do about it, if anything.
+pub(super) fn answer(words: &Words, finding: &Finding) -> (String, String) {
+    translated(words, finding).unwrap_or_else(|| {
+        // `doctor` puts a colon between them.
+        let (is, to_do) = finding.line.split_once(": ").unwrap_or((&finding.line, ""));
+        (sentence(is), sentence(to_do))
+    })
+}
+
+/// The two lines of its text. What has none is said in English.
+pub(super) fn translated(words: &Words, finding: &Finding) -> Option<(String, String)> {
+    if finding.id.starts_with("relay-")
+        && let Some(Value::Text(url)) = finding.values.get("url")
+    {
+        // How it stands with a relay is said in the settings, too.
+        return Some((url.clone(), words.find(&format!("settings-{}", finding.id), &[])?));
+    }
+    let texts: Vec<(&'static str, String)> =
+        finding.values.iter().map(|(name, value)| (*name, in_words(words, name, value))).collect();
+    let with: Vec<(&'static str, words::Value<'_>)> =
+        texts.iter().map(|(name, text)| (*name, text.into())).collect();
+    let text = words.find(&format!("doctor-{}", finding.id), &with)?;
+    let (is, to_do) = text.split_once('\n').unwrap_or((&text, ""));
+    Some((is.to_owned(), to_do.to_owned()))
+}
+
+fn in_words(words: &Words, name: &str, value: &Value) -> String {
+    let ms = match (name, value) {
+        (_, Value::Span(ms)) => ms,
+        ("whose", Value::Text(whose)) if whose.is_empty() => {
+            return words.say("doctor-relay").into_owned();
+        }
+        ("error", Value::Text(error)) => return sentence(error),
+        _ => return value.to_string(),
+    };
+    // As `doctor` rounds it in English.
+    let ms = ms.saturating_add(MINUTE / 2);
+    match ms {
+        0..TWO_HOURS => say!(words, "doctor-minutes", count = ms / MINUTE),
+        TWO_HOURS..TWO_DAYS => say!(words, "doctor-hours", count = ms / (60 * MINUTE)),
+        _ => say!(words, "doctor-days", count = ms / (24 * 60 * MINUTE)),
+    }
+}
