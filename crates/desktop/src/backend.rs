@@ -20,6 +20,7 @@ use tortalk_node::control::protocol::{ErrorKind, Request, Response};
 use tortalk_node::profile::{self, OpenError};
 use tortalk_node::{NodeError, StartError};
 
+use crate::notice_text::NoticeText;
 use crate::state::{Finding, Known, News, Order, Refusal, Secret, Stage, Why};
 
 mod key_changes;
@@ -67,14 +68,14 @@ impl Backend {
             match runtime {
                 Ok(runtime) => runtime.block_on(Desk::new(start, tell, to_self).run(todo)),
                 Err(error) => {
-                    let line = format!("no threads can be started ({error}): close other programs");
+                    let line = NoticeText::detailed("error-start", error);
                     tell.news(News::Stage(Stage::Broken(line)));
                 }
             }
         };
         let thread = thread::Builder::new().name("backend".to_owned()).spawn(run);
         if let Err(error) = &thread {
-            let line = format!("no thread can be started ({error}): close other programs");
+            let line = NoticeText::detailed("error-start", error);
             broken.news(News::Stage(Stage::Broken(line)));
         }
         Self { tasks: Some(tasks), thread: thread.ok() }
@@ -197,7 +198,7 @@ impl Desk {
         let known: Vec<(String, PathBuf)> = match known {
             Ok(known) => known,
             Err(error) => {
-                let line = format!("the folder of profiles cannot be read ({error})");
+                let line = NoticeText::detailed("error-profile-file", error);
                 return self.stage(Stage::Broken(line));
             }
         };
@@ -208,7 +209,10 @@ impl Desk {
         if known.is_empty() {
             match profiles::folder(FIRST) {
                 Ok(dir) => self.dir = dir,
-                Err(error) => return self.stage(Stage::Broken(error.to_string())),
+                Err(error) => {
+                    let text = NoticeText::detailed("error-profile-file", error);
+                    return self.stage(Stage::Broken(text));
+                }
             }
             return self.stage(Stage::Welcome { busy: false, trouble: None });
         }
@@ -242,12 +246,12 @@ impl Desk {
                     OpenProfileError::WrongPassphrase { .. } => {
                         Stage::Locked { busy: false, wrong: true }
                     }
-                    error => Stage::Broken(error.to_string()),
+                    error => Stage::Broken(error.into()),
                 };
                 self.stage(stage);
             }
             Err(error) if is_damage(&error) => self.look_at_damage(Damage::Show).await,
-            Err(error) => self.stage(Stage::Broken(error.to_string())),
+            Err(error) => self.stage(Stage::Broken(error.into())),
         }
     }
 
@@ -264,16 +268,15 @@ impl Desk {
         let (dir, passphrase) =
             (self.dir.clone(), self.passphrase.as_ref().and_then(to_passphrase));
         let looking = tokio::task::spawn_blocking(move || {
-            let profile = profiles::open(&dir, profiles::given(passphrase))
-                .map_err(|error| error.to_string())?;
-            let salvage = profile.salvage().map_err(|error| error.to_string())?;
+            let profile = profiles::open(&dir, profiles::given(passphrase))?;
+            let salvage = profile.salvage()?;
             let found = salvage.found;
             if damage == Damage::Repair {
-                salvage.adopt().map_err(|error| error.to_string())?;
+                salvage.adopt()?;
             }
-            Ok::<_, String>(found)
+            Ok::<_, NoticeText>(found)
         });
-        match looking.await.unwrap_or_else(|error| Err(error.to_string())) {
+        match looking.await.unwrap_or_else(|error| Err(error.into())) {
             Ok(_) if damage == Damage::Repair => Box::pin(self.open()).await,
             Ok(found) => self.stage(Stage::Damaged { busy: false, found }),
             Err(line) => self.stage(Stage::Broken(line)),
@@ -286,10 +289,10 @@ impl Desk {
         let trouble = match making.await {
             Ok(Ok(profile)) => match Session::start(profile, Reach::Network).await {
                 Ok(session) => return self.begin(session).await,
-                Err(error) => error.to_string(),
+                Err(error) => error.into(),
             },
-            Ok(Err(error)) => error.to_string(),
-            Err(error) => error.to_string(),
+            Ok(Err(error)) => error.into(),
+            Err(error) => error.into(),
         };
         self.stage(Stage::Welcome { busy: false, trouble: Some(trouble) });
     }
@@ -297,7 +300,7 @@ impl Desk {
     async fn begin(&mut self, session: Session) {
         let mut events = match session.events().await {
             Ok(events) => events,
-            Err(error) => return self.stage(Stage::Broken(error.to_string())),
+            Err(error) => return self.stage(Stage::Broken(error.into())),
         };
         self.opened += 1;
         let (number, shared) = (self.opened, session.is_running());
@@ -361,7 +364,7 @@ impl Desk {
             Ok(()) => self.open().await,
             // The next start says what can be done.
             Err(error) if is_damage(&error) => self.open().await,
-            Err(error) => self.stage(Stage::Broken(error.to_string())),
+            Err(error) => self.stage(Stage::Broken(error.into())),
         }
     }
 

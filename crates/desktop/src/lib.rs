@@ -17,6 +17,7 @@ pub mod backend;
 mod input;
 pub mod look;
 pub mod machine;
+pub mod notice_text;
 mod options;
 pub mod prefs;
 mod shell;

@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use eframe::egui::{Context, IconData, ViewportCommand};
 
 use crate::backend::{Tell, folder_of_profiles};
+use crate::notice_text::NoticeText;
 use crate::options::Options;
 use crate::prefs::{self, Notifications, Prefs};
 use crate::say;
@@ -102,7 +103,8 @@ impl Surroundings {
     pub fn save(&self, prefs: &Prefs) {
         let Some(file) = &self.prefs_file else { return };
         if let Err(error) = prefs.save(file) {
-            let line = format!("{}: cannot be written ({error})", file.display());
+            let line =
+                NoticeText::detailed("error-settings-save", format!("{}: {error}", file.display()));
             self.tell.news(News::Told(About::Page, line));
         }
     }
@@ -204,7 +206,10 @@ impl Surroundings {
             Machine::Camera(on) => self.look_through(words, on),
             Machine::Autostart(on) => self.start_with_computer(on),
             Machine::Show(folder) => {
-                let (tell, line) = (self.tell.clone(), folder.display().to_string());
+                let (tell, line) = (
+                    self.tell.clone(),
+                    NoticeText::detailed("error-open-folder", folder.display()),
+                );
                 files::show(folder.into(), move |shown| {
                     if !shown {
                         tell.news(News::Told(About::Page, line));
@@ -216,7 +221,7 @@ impl Surroundings {
                     (self.tell.clone(), say!(words, "machine-no-browser").into_owned());
                 files::show(url.into(), move |shown| {
                     if !shown {
-                        tell.news(News::Told(About::App, line));
+                        tell.news(News::Told(About::App, line.into()));
                     }
                 });
             }
@@ -236,7 +241,7 @@ impl Surroundings {
         let Some(autostart) = &self.autostart else { return };
         let changed = if on { autostart.turn_on() } else { autostart.turn_off() };
         if let Err(error) = changed {
-            self.tell.news(News::Told(About::Page, error.to_string()));
+            self.tell.news(News::Told(About::Page, NoticeText::detailed("error-autostart", error)));
         }
         self.tell.news(News::Autostart(Some(autostart.is_on())));
     }
@@ -246,7 +251,7 @@ impl Surroundings {
         let (tell, failed) = (self.tell.clone(), say!(words, "machine-not-copied").into_owned());
         qr::copy(code.picture(CODE_SCALE), move |copied| {
             if copied.is_err() {
-                tell.news(News::Told(About::Dialog, failed));
+                tell.news(News::Told(About::Dialog, failed.into()));
             }
         });
     }
@@ -266,7 +271,9 @@ impl Surroundings {
             qr::save(code.picture(CODE_SCALE), path, move |done| {
                 tell.news(match done {
                     Ok(()) => News::Succeeded(About::Dialog, saved),
-                    Err(error) => News::Told(About::Dialog, error.to_string()),
+                    Err(error) => {
+                        News::Told(About::Dialog, NoticeText::detailed("error-save-file", error))
+                    }
                 });
             });
         });
@@ -282,7 +289,7 @@ impl Surroundings {
             tell.news(match printed {
                 Ok(Printed::Sent | Printed::Cancelled | Printed::Opened(_)) => return,
                 Ok(Printed::Saved(_)) => News::Succeeded(About::Dialog, saved),
-                Err(error) => News::Told(About::Dialog, error.to_string()),
+                Err(error) => News::Told(About::Dialog, NoticeText::detailed("error-print", error)),
             });
         });
     }
@@ -296,7 +303,7 @@ impl Surroundings {
                 Picked::NotHere => {
                     tell.news(News::ScanOver);
                     let line = say!(words, "machine-no-dialog").into_owned();
-                    tell.news(News::Told(About::Dialog, line));
+                    tell.news(News::Told(About::Dialog, line.into()));
                 }
             }
         });
@@ -313,7 +320,7 @@ impl Surroundings {
             let Some(device) = devices.into_iter().next() else {
                 tell.news(News::CameraOff);
                 let line = say!(words, "machine-no-camera").into_owned();
-                return tell.news(News::Told(About::Dialog, line));
+                return tell.news(News::Told(About::Dialog, line.into()));
             };
             let seen = tell.clone();
             let camera = Camera::start(device, move |event| match event {
@@ -323,7 +330,7 @@ impl Surroundings {
                 camera::Event::Ended(fault) => {
                     seen.news(News::CameraOff);
                     let line = words.say(why_no_pictures(fault)).into_owned();
-                    seen.news(News::Told(About::Dialog, line));
+                    seen.news(News::Told(About::Dialog, line.into()));
                 }
             });
             *slot.lock().unwrap_or_else(PoisonError::into_inner) = Some(camera);
@@ -337,7 +344,7 @@ fn read(source: Source, words: &Arc<Words>, tell: &Tell) {
         Ok(codes) => tell.news(News::Scanned(codes)),
         Err(error) => {
             tell.news(News::ScanOver);
-            tell.news(News::Told(About::Dialog, words.say(why_unread(error)).into_owned()));
+            tell.news(News::Told(About::Dialog, words.say(why_unread(error)).into_owned().into()));
         }
     });
 }

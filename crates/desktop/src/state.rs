@@ -22,6 +22,7 @@ use tortalk_node::control::protocol::{
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
 
+use crate::notice_text::NoticeText;
 use crate::prefs::Prefs;
 
 mod act;
@@ -135,7 +136,7 @@ pub enum Stage {
         /// One is being made.
         busy: bool,
         /// Why it was not made.
-        trouble: Option<String>,
+        trouble: Option<NoticeText>,
     },
     /// It has a passphrase.
     Locked {
@@ -156,7 +157,7 @@ pub enum Stage {
         found: Salvaged,
     },
     /// It cannot be used: what is wrong and what to do.
-    Broken(String),
+    Broken(NoticeText),
 }
 
 /// A profile that exists on this machine.
@@ -317,7 +318,7 @@ pub struct Notice {
     /// What it is about.
     pub about: About,
     /// What is wrong and what to do.
-    pub line: String,
+    pub line: NoticeText,
     /// How it is presented.
     pub tone: Tone,
 }

@@ -218,7 +218,8 @@ pub(crate) fn all() -> Vec<Scene> {
         to: people::BOB.into(),
         text: "Here is the whole list for tonight".into(),
         at: people::NOW - 19 * 60_000,
-        why: "The text is too long by 2,114 bytes: shorten it".into(),
+        why: "2,114 bytes over the limit".into(),
+        kind: Some(tortalk_node::control::protocol::ErrorKind::TextTooLong),
     };
     let talk = |scene: &mut Scene| scene.talk_with_bob();
     let found = |verdict, id, values: &[(&'static str, &str)]| Finding {

@@ -1,12 +1,13 @@
 //! Changes of the passphrase and the recovery code, for which the node is closed and reopened.
 
-use tortalk_client::profiles::{self, KeyChangeProgress, OpenProfileError};
+use tortalk_client::profiles::{self, KeyChangeProgress};
 use tortalk_node::control::protocol::{Request, Response};
 use tortalk_node::invite::Invite;
 use tortalk_node::profile::PassphraseError;
 
 use super::recover::Pending;
 use super::{Desk, Tell, to_passphrase};
+use crate::notice_text::NoticeText;
 use crate::state::{About, News, Recover, Secret};
 
 impl Desk {
@@ -15,19 +16,12 @@ impl Desk {
         let now = new.as_ref().and_then(to_passphrase);
         let progress = key_change_progress(self.tell.clone());
         let changed = self.alone(move || {
-            let profile = profiles::open(&dir, profiles::given(old));
-            let profile = profile.map_err(|error| match error {
-                OpenProfileError::WrongPassphrase { .. }
-                | OpenProfileError::NeedsPassphrase { .. } => {
-                    "The current passphrase is wrong.".to_owned()
-                }
-                error => error.to_string(),
-            })?;
+            let profile = profiles::open(&dir, profiles::given(old))?;
             match profiles::change_passphrase(profile, now.as_ref(), progress) {
                 Ok(()) => Ok(Ok(())),
                 // The new passphrase applies in spite of this error.
-                Err(error @ PassphraseError::Unfinished(_)) => Ok(Err(error.to_string())),
-                Err(error) => Err(error.to_string()),
+                Err(error @ PassphraseError::Unfinished(_)) => Ok(Err(NoticeText::from(error))),
+                Err(error) => Err(error.into()),
             }
         });
         let changed = changed.await;
@@ -87,18 +81,17 @@ impl Desk {
     /// Does something to the profile for which no node may have it open.
     async fn alone<T: Send + 'static>(
         &mut self,
-        work: impl FnOnce() -> Result<T, String> + Send + 'static,
-    ) -> Result<T, String> {
+        work: impl FnOnce() -> Result<T, NoticeText> + Send + 'static,
+    ) -> Result<T, NoticeText> {
         if self.open.as_ref().is_some_and(|open| open.session.is_running()) {
-            let line = "another program has this profile open: end it first, then try again";
-            return Err(line.to_owned());
+            return Err(NoticeText::Message("error-profile-in-use"));
         }
         self.close_or_log().await;
-        tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.to_string()))
+        tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.into()))
     }
 
     /// Opens the profile again after [`Self::alone`], and tells what came of it.
-    async fn go_on(&mut self, done: Result<(), String>) {
+    async fn go_on(&mut self, done: Result<(), NoticeText>) {
         if self.open.is_none() {
             self.open().await;
         }

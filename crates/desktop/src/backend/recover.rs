@@ -8,6 +8,7 @@ use tortalk_node::invite::Invite;
 use tortalk_node::profile::{self, NextPerson};
 use tortalk_node::recovery::Code;
 
+use crate::notice_text::NoticeText;
 use crate::state::{Recover, Secret, Sheet};
 
 /// A recovery operation that has not changed the profile yet.
@@ -31,19 +32,20 @@ impl Pending {
         dir: &Path,
         passphrase: Option<Passphrase>,
         what: &Recover,
-    ) -> Result<(Self, Option<Sheet>), String> {
-        let profile = profiles::open(dir, profiles::given(passphrase)).map_err(message)?;
+    ) -> Result<(Self, Option<Sheet>), NoticeText> {
+        let profile = profiles::open(dir, profiles::given(passphrase))?;
         Ok(match what {
             Recover::Make => Self::new_code(profile.bare_address()),
             Recover::Stolen { code, greeting } => {
-                let code = Code::parse(code.as_str()).map_err(message)?;
-                let next = profile.next_person(&code, greeting, &mut OsEntropy).map_err(message)?;
+                let code = parse_code(code)?;
+                let next = profile.next_person(&code, greeting, &mut OsEntropy)?;
                 let sheet = sheet(next.code(), next.bare_address());
                 (Self::Stolen(Box::new(next)), Some(sheet))
             }
             Recover::Lost { address, code } => {
-                let earlier = Invite::find(address).map_err(message)?;
-                let code = Code::parse(code.as_str()).map_err(message)?;
+                let earlier =
+                    Invite::find(address).map_err(|_| NoticeText::Message("people-invite-none"))?;
+                let code = parse_code(code)?;
                 let own = (!profile.has_recovery()).then(|| profile::generate_code(&mut OsEntropy));
                 let sheet = own.as_ref().map(|own| sheet(own, profile.bare_address()));
                 (Self::Lost { earlier, code, own }, sheet)
@@ -64,19 +66,19 @@ impl Pending {
         dir: &Path,
         passphrase: Option<Passphrase>,
         progress: impl FnMut(KeyChangeProgress),
-    ) -> Result<(), String> {
-        let mut profile = profiles::open(dir, profiles::given(passphrase)).map_err(message)?;
+    ) -> Result<(), NoticeText> {
+        let mut profile = profiles::open(dir, profiles::given(passphrase))?;
         match self {
-            Self::NewCode(code) => profile.set_recovery(&code, &mut OsEntropy).map_err(message),
+            Self::NewCode(code) => profile.set_recovery(&code, &mut OsEntropy).map_err(Into::into),
             Self::Stolen(next) => {
-                profiles::rotate_identity(profile, *next, progress).map_err(message)
+                profiles::rotate_identity(profile, *next, progress).map_err(Into::into)
             }
             Self::Lost { earlier, code, own } => {
                 if let Some(own) = own {
-                    profile.set_recovery(&own, &mut OsEntropy).map_err(message)?;
+                    profile.set_recovery(&own, &mut OsEntropy)?;
                 }
                 let done = profile.come_after(earlier.identity(), &code, &mut OsEntropy);
-                done.map(drop).map_err(message)
+                done.map(drop).map_err(Into::into)
             }
         }
     }
@@ -86,6 +88,6 @@ fn sheet(code: &Code, address: String) -> Sheet {
     Sheet { code: Secret::new(code.to_text().to_string()), address }
 }
 
-fn message(error: impl std::error::Error) -> String {
-    error.to_string()
+fn parse_code(code: &Secret) -> Result<Code, NoticeText> {
+    Code::parse(code.as_str()).map_err(|_| NoticeText::Message("settings-recovery-wrong"))
 }

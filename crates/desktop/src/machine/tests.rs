@@ -20,7 +20,7 @@ fn what_is_wrong_with_a_picture_is_said_in_the_language_of_the_window() {
     let [News::ScanOver, News::Told(About::Dialog, line)] = &told(vec![note.clone()])[..] else {
         panic!("it is no picture")
     };
-    assert_eq!(line, "Das ist kein Bild in PNG, JPEG oder WebP.");
+    assert_eq!(*line, "Das ist kein Bild in PNG, JPEG oder WebP.".into());
     let both = told(vec![note, gone]);
     let [News::Dropped(first, Err(line)), News::Dropped(second, Err(_)), News::ScanOver] =
         &both[..]

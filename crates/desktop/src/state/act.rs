@@ -10,6 +10,7 @@ use super::{
     About, Dialog, End, Findings, Machine, Notice, Order, Page, PersonId, Recover, Search, Secret,
     Stage, State, Tone, Unsent, Why,
 };
+use crate::notice_text::NoticeText;
 
 /// Hits of a search.
 const HITS: usize = 100;
@@ -485,7 +486,7 @@ impl State {
         }
     }
 
-    pub(super) fn tell(&mut self, about: About, line: String) {
+    pub(super) fn tell(&mut self, about: About, line: NoticeText) {
         self.notice = Some(Notice { about, line, tone: Tone::Problem });
     }
 

@@ -12,6 +12,7 @@ use super::{
     About, Action, Camera, Dialog, Findings, Machine, Near, News, Notes, Notice, Order, Outcome,
     Page, Person, PersonId, Refusal, Remark, Stage, State, Tone, Unsent, Why,
 };
+use crate::notice_text::NoticeText;
 
 impl State {
     /// Takes in what came from outside.
@@ -34,7 +35,7 @@ impl State {
                 Vec::new()
             }
             News::Succeeded(about, line) => {
-                self.notice = Some(Notice { about, line, tone: Tone::Success });
+                self.notice = Some(Notice { about, line: line.into(), tone: Tone::Success });
                 Vec::new()
             }
             News::Opens(folder) => {
@@ -209,7 +210,7 @@ impl State {
                 orders
             }
             NodeEvent::StoreFailed { message } => {
-                self.tell(About::Store, message);
+                self.tell(About::Store, NoticeText::rejected(ErrorKind::StoreFailed, &message));
                 Vec::new()
             }
             NodeEvent::StoreWorks => {
@@ -365,7 +366,9 @@ impl State {
                 self.me.name.clone_from(&status.name);
                 self.me.id = PersonId::new(&status.identity);
                 match &status.store_failed {
-                    Some(line) => self.tell(About::Store, line.clone()),
+                    Some(line) => {
+                        self.tell(About::Store, NoticeText::rejected(ErrorKind::StoreFailed, line))
+                    }
                     None => self.drop_notice(&About::Store),
                 }
                 self.status = Some(status);
@@ -516,7 +519,8 @@ impl State {
         match why {
             Why::Sent(to, text) => {
                 let (to, at) = (to.as_str().to_owned(), now());
-                self.notes.unsent.push(Unsent { to, text, at, why: refusal.line });
+                let (why, kind) = (refusal.line, Some(refusal.kind));
+                self.notes.unsent.push(Unsent { to, text, at, why, kind });
                 self.notes.changed = true;
             }
             Why::Page(who, toward, ..) => {
@@ -524,14 +528,14 @@ impl State {
                     thread.turn_back();
                     thread.was_refused(toward);
                 }
-                self.tell(About::Chat(who), refusal.line);
+                self.tell(About::Chat(who), refusal.into());
             }
             Why::Person(who) => {
                 self.asked.remove(&who);
             }
             Why::Found(_) => self.search.hits = Some(Vec::new()),
             Why::Changed(who) if self.dialog.is_none() => {
-                self.tell(About::Chat(who), refusal.line);
+                self.tell(About::Chat(who), refusal.into());
             }
             // Trying again cannot help until a draft is shortened or sent.
             Why::Noted if refusal.kind == ErrorKind::TextTooLong => self.drafts_unsaved = true,
@@ -546,7 +550,7 @@ impl State {
             }
             Why::Turned(_) | Why::Ways => {
                 let orders = self.act(Action::Go(Page::Safety));
-                self.tell(About::Page, refusal.line);
+                self.tell(About::Page, refusal.into());
                 return orders;
             }
             // A node of an earlier version knows less; what it does not know is left out.
@@ -558,11 +562,11 @@ impl State {
             | Why::Status
             | Why::Safety => {}
             Why::Added if !matches!(self.dialog, Some(Dialog::Add)) => {
-                self.tell(About::Page, refusal.line);
+                self.tell(About::Page, refusal.into());
             }
             _ => {
                 let about = if self.dialog.is_some() { About::Dialog } else { About::Page };
-                self.tell(about, refusal.line);
+                self.tell(about, refusal.into());
             }
         }
         Vec::new()

@@ -4,6 +4,7 @@ use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
 use super::{About, Finding, PersonId, Picture, Sheet, Stage, Toward};
+use crate::notice_text::NoticeText;
 use crate::system::tray;
 
 /// Something that came from outside the window.
@@ -27,7 +28,7 @@ pub enum News {
     /// The findings of `doctor`.
     Examined(Vec<Finding>),
     /// An error message.
-    Told(About, String),
+    Told(About, NoticeText),
     /// The percentage of the profile that is re-encrypted under a new key.
     KeyChange(u8),
     /// A success message.
@@ -126,4 +127,10 @@ pub struct Refusal {
     pub kind: ErrorKind,
     /// The cause and the remedy, for the user.
     pub line: String,
+}
+
+impl From<Refusal> for NoticeText {
+    fn from(refusal: Refusal) -> Self {
+        Self::rejected(refusal.kind, &refusal.line)
+    }
 }

@@ -4,8 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use tortalk_node::control::protocol::ErrorKind;
 
 use super::PersonId;
+use crate::notice_text::NoticeText;
 
 /// Under which name the node keeps it.
 pub(super) const KEY: &str = "window";
@@ -48,6 +50,16 @@ pub struct Unsent {
     pub at: u64,
     /// What is wrong and what to do.
     pub why: String,
+    /// The kind of the error. Notes saved by an earlier release have none.
+    #[serde(default)]
+    pub kind: Option<ErrorKind>,
+}
+
+impl Unsent {
+    /// The reason why the text was not sent.
+    pub fn reason(&self) -> NoticeText {
+        NoticeText::rejected(self.kind.unwrap_or(ErrorKind::Other), &self.why)
+    }
 }
 
 impl Notes {

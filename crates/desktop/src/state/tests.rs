@@ -154,6 +154,8 @@ fn what_the_node_does_not_take_is_kept_with_the_reason() {
     state.hear(News::Answer(why.clone(), Err(refusal)));
     let unsent: Vec<Unsent> = state.notes.unsent_to(&bob()).cloned().collect();
     assert_eq!((unsent[0].text.as_str(), unsent[0].why.as_str()), ("long", "too long"));
+    let saved = Notes::parse(&state.notes.to_text());
+    assert_eq!(saved.unsent[0].reason(), NoticeText::detailed("error-text-too-long", "too long"));
     let again = state.act(Action::Again(unsent[0].clone(), "short".into()));
     assert!(matches!(&again[..], [Order::Ask(Request::Send { text, .. }, _)] if text == "short"));
     assert_eq!(state.notes.unsent_to(&bob()).count(), 0);

@@ -77,7 +77,7 @@ impl Desk<'_, '_> {
         }
         let notice = self.scene.state.notice.as_ref()?;
         let here = notice.about == About::Page && self.memory.changed == Some(part);
-        here.then(|| notice.line.clone())
+        here.then(|| notice.line.localize(self.scene.words))
     }
 
     /// A part of the page, with what is wrong with it below.

@@ -82,7 +82,7 @@ impl<'a> Talk<'a> {
         let state = self.scene.state;
         let here = |notice: &&Notice| matches!(&notice.about, About::Chat(who) if who == self.who);
         if let Some(notice) = state.notice.as_ref().filter(here) {
-            return Some(notice.line.as_str().into());
+            return Some(notice.line.localize(self.scene.words).into());
         }
         let remark = state.remarks.get(self.who)?;
         let (words, name) = (self.scene.words, &self.person.name);

@@ -13,6 +13,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/settings.ftl")),
                     include_str!(concat!("../../locales/", $code, "/doctor.ftl")),
                     include_str!(concat!("../../locales/", $code, "/system.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/errors.ftl")),
                 ],)+
                 _ => &[],
             }

@@ -126,8 +126,8 @@ fn asked() -> Asked {
 #[test]
 fn every_text_that_is_asked_for_exists() {
     // The texts of a part of the window begin with its name: `talk-send`.
-    const PARTS: [&str; 7] =
-        ["contact-", "edit-", "machine-", "people-", "settings-", "side-", "talk-"];
+    const PARTS: [&str; 8] =
+        ["contact-", "edit-", "error-", "machine-", "people-", "settings-", "side-", "talk-"];
     let english = texts("en");
     let Asked { ids, strings, .. } = asked();
     let of_a_part = strings.iter().filter(|id| PARTS.iter().any(|part| id.starts_with(part)));

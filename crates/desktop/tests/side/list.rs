@@ -1,5 +1,6 @@
 use eframe::egui::{Key, vec2};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use tortalk_desktop::notice_text::NoticeText;
 use tortalk_desktop::state::{About, Action, Dialog, Notice, Order, Page, State, Tone, Why};
 use tortalk_node::control::protocol::{ContactLine, Elsewhere, Request, Status};
 
@@ -150,10 +151,10 @@ fn an_empty_list_says_what_to_do() {
 #[test]
 fn a_full_disk_is_said_above_everything() {
     let mut state = filled();
-    let line = "the disk is full: free some space".to_owned();
+    let line = NoticeText::Message("error-disk-full");
     state.notice = Some(Notice { about: About::Store, line, tone: Tone::Problem });
     let mut window = sized(state, vec2(360.0, 480.0));
-    let notice = window.get_by_label("The disk is full: free some space").rect();
+    let notice = window.get_by_label("The disk is full. Free up some space and try again.").rect();
     assert!(notice.bottom() < window.get_by_label("Search").rect().top());
     click(&mut window, "Close");
     assert_eq!(window.state().state.notice, None);

@@ -78,7 +78,8 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     click(&mut window, "Add");
     assert!(matches!(asked(&window), Some(Request::AddRelay { insecure: true, .. })));
     refuse(&mut window, "the disk is full");
-    let wrong = window.get_by_label("The disk is full").rect();
+    let wrong =
+        window.get_by_label_contains("be saved.\u{2069} Details: \u{2068}the disk").rect();
     let field = window.get_by_label("Relay address").rect();
     assert!(wrong.top() > field.top() && wrong.top() < field.bottom() + 40.0);
 
@@ -206,10 +207,10 @@ fn whoever_was_robbed_types_the_code_and_is_told_what_is_wrong_with_it() {
         panic!("{:?}", window.state().orders.last())
     };
     assert_eq!((typed.as_str(), greeting.is_empty()), (code.as_str(), false));
-    let line = "this recovery code is not the one of this profile";
+    let line = tortalk_node::profile::RecoveryError::OtherCode;
     window.state_mut().state.hear(News::Told(About::Page, line.into()));
     window.run();
-    assert!(says(&window, "This recovery code is not the one of this profile"));
+    assert!(says(&window, "This recovery code belongs to another profile"));
     assert!(says(&window, "Replace my key"), "it can be tried again");
 }
 

@@ -270,7 +270,7 @@ fn notice(ui: &mut Ui, half: Half, scene: Scene<'_>, memory: &Memory) {
     let notice = scene.state.notice.as_ref().filter(|notice| notice.about == About::Dialog);
     if let Some(notice) = notice.filter(|_| memory.used == half) {
         ui.add_space(12.0);
-        told(ui, notice.tone, &notice.line);
+        told(ui, notice.tone, &notice.line.localize(scene.words));
     }
 }
 

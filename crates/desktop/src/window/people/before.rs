@@ -48,11 +48,12 @@ pub(super) fn show(
             Stage::Opening => says(ui, Type::Body, true, &scene.words.say("people-opening"), 0.0),
             Stage::Choosing(known) => choose(ui, known, scene, out),
             Stage::Welcome { busy, trouble } => {
+                let trouble = trouble.as_ref().map(|text| text.localize(scene.words));
                 welcome(ui, *busy, trouble.as_deref(), scene, memory, out);
             }
             Stage::Locked { busy, wrong } => locked(ui, *busy, *wrong, scene, memory, out),
             Stage::Damaged { busy, found } => damaged(ui, *busy, found, scene, out),
-            Stage::Broken(line) => broken(ui, line, scene, out),
+            Stage::Broken(line) => broken(ui, &line.localize(scene.words), scene, out),
         }
     });
 }

@@ -262,7 +262,7 @@ fn sure(
 /// What did not work, where the person tried it.
 pub(super) fn notice(ui: &mut Ui, scene: Scene<'_>) {
     if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Dialog) {
-        told(ui, notice.tone, &notice.line);
+        told(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(12.0);
     }
 }

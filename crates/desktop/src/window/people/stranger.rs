@@ -247,7 +247,7 @@ fn gone(ui: &mut Ui, title: &str, text: &str, scene: Scene<'_>) {
 
 fn problem(ui: &mut Ui, scene: Scene<'_>) {
     if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Page) {
-        told(ui, notice.tone, &notice.line);
+        told(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(12.0);
     }
 }

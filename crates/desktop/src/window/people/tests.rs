@@ -118,7 +118,7 @@ fn what_is_wrong_with_a_name_stands_at_the_field() {
     assert!(says(&window, "too long"));
     press(&mut window, Key::Enter);
     assert!(window.state().done.is_empty());
-    let trouble = Some("The disk is full: make room on it.".to_owned());
+    let trouble = Some("The disk is full: make room on it.".into());
     window.state_mut().state.stage = Stage::Welcome { busy: false, trouble };
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);
     write(&mut window, "Ada");
@@ -209,7 +209,7 @@ fn somebody_is_added_by_the_keyboard_alone() {
         window.state().done.iter().filter(|done| matches!(done, Action::Add { .. })).count()
     };
     assert_eq!(adds(&window), 1);
-    let line = "The store is full: make room.".to_owned();
+    let line = "The store is full: make room.".into();
     window.state_mut().state.notice =
         Some(Notice { about: About::Dialog, line, tone: crate::state::Tone::Problem });
     window.run();
@@ -474,10 +474,10 @@ fn names_of_every_script_fit_into_every_window() {
 #[test]
 fn every_scene_fits_into_small_windows() {
     let before = [
-        Stage::Welcome { busy: false, trouble: Some("x".repeat(400)) },
+        Stage::Welcome { busy: false, trouble: Some("x".repeat(400).into()) },
         Stage::Locked { busy: false, wrong: true },
         Stage::Damaged { busy: false, found: Salvaged::default() },
-        Stage::Broken("x ".repeat(400)),
+        Stage::Broken("x ".repeat(400).into()),
     ];
     let mut states: Vec<State> = before.map(at).into();
     states.push(with(Dialog::Add));

@@ -8,7 +8,6 @@ use crate::look::Side;
 use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Field, Kind, Lead, entered, menu_row, row};
-use crate::words::sentence;
 
 /// Words need at least this much beside a control.
 const WORDS_MIN: f32 = 160.0;
@@ -20,7 +19,7 @@ const BESIDE_MIN: f32 = 400.0;
 /// What is wrong, inside a group.
 pub(super) fn fault(ui: &mut Ui, line: &str) {
     inside(ui, |ui| {
-        widgets::label(ui, Type::Small, theme::of(ui).bad, &sentence(line));
+        widgets::label(ui, Type::Small, theme::of(ui).bad, line);
     });
 }
 
@@ -165,7 +164,7 @@ pub(super) fn field(
     let clicked = inner.add_enabled_ui(ready, button).inner;
     if let Some(wrong) = wrong {
         ui.add_space(4.0);
-        widgets::label(ui, Type::Small, theme::of(ui).bad, &sentence(wrong));
+        widgets::label(ui, Type::Small, theme::of(ui).bad, wrong);
     }
     clicked || (ready && entered(ui, &response))
 }

@@ -112,7 +112,7 @@ pub(super) fn notice(ui: &mut Ui, desk: &Desk<'_, '_>) {
     let notice = desk.scene.state.notice.as_ref();
     let lost = notice.filter(|notice| notice.about == About::Page && desk.memory.changed.is_none());
     if let Some(notice) = lost {
-        widgets::label(ui, Type::Body, theme::of(ui).bad, &notice.line);
+        widgets::label(ui, Type::Body, theme::of(ui).bad, &notice.line.localize(desk.scene.words));
         ui.add_space(16.0);
     }
 }

@@ -9,7 +9,6 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets;
 use crate::state::{About, Action, Outcome};
 use crate::window::Scene;
-use crate::words::sentence;
 
 /// Paints what there is, and returns the rest of `all`.
 pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
@@ -49,7 +48,7 @@ pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) 
         .as_ref()
         .filter(|notice| matches!(notice.about, About::Store | About::App));
     let Some(notice) = notice else { return all };
-    closable_bar(ui, all, &sentence(&notice.line), scene, Action::Understood, out)
+    closable_bar(ui, all, &notice.line.localize(scene.words), scene, Action::Understood, out)
 }
 
 /// Paints a bar whose close button triggers `on_close`, and returns the rest of `all`.

@@ -100,7 +100,7 @@ fn not_sent(
     let step = |sign, words: &str, at| Step { sign, words: words.to_owned(), at };
     let steps = [
         step(Sign::Waiting, &say.say("talk-step-wrote"), Some(unsent.at)),
-        step(Sign::Failed, &unsent.why, Some(unsent.at)),
+        step(Sign::Failed, &unsent.reason().localize(say), Some(unsent.at)),
     ];
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);

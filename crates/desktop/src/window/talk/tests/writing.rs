@@ -83,7 +83,8 @@ fn what_was_not_sent_comes_back_into_the_field() {
     assert_eq!(texts(&window).last(), Some(&"lost?"));
     assert_eq!(place(&window, "Not sent"), None);
 
-    let unsent = Unsent { to: node::BOB.into(), text: "old".into(), at: NOW, why: "no".into() };
+    let unsent =
+        Unsent { to: node::BOB.into(), text: "old".into(), at: NOW, why: "no".into(), kind: None };
     window.state_mut().state.notes.unsent.push(unsent);
     press(&mut window, Modifiers::NONE, Key::ArrowUp);
     assert_eq!(draft(&window), "old");
@@ -96,7 +97,8 @@ fn what_was_not_sent_comes_back_into_the_field() {
 fn a_text_over_the_limit_is_shortened_in_the_field() {
     let mut window = talk_with(Node::default(), |state| {
         let text = "y".repeat(TEXT_BYTES_MAX + 1);
-        let unsent = Unsent { to: node::BOB.into(), text, at: NOW, why: "too long".into() };
+        let unsent =
+            Unsent { to: node::BOB.into(), text, at: NOW, why: "too long".into(), kind: None };
         state.notes.unsent.push(unsent);
     });
     click(&mut window, "Too long to send");
