@@ -18,8 +18,8 @@ edit-too-long = لم يُدرج شيء: يتسع هذا الحقل لـ { $limit
 
 title-unread = ({ $count }) torTalk
 notify-new = رسالة جديدة
-notify-somebody = وصلتك رسالة من أحدهم
-notify-hello = شخص جديد يلقي التحية
+notify-somebody = لديك رسالة جديدة
+notify-hello = طلب إضافة جديد
 tray-open = فتح torTalk
 tray-pause = إيقاف الإشعارات مؤقتًا
 tray-quit = إنهاء torTalk
@@ -43,4 +43,4 @@ machine-nothing-copied = لم تُنسخ أي صورة.
 machine-camera-gone = لم تعد الكاميرا موجودة.
 machine-camera-busy = يستخدم برنامج آخر الكاميرا. أغلقه وحاول مرة أخرى.
 machine-camera-denied = لا يسمح هذا الحاسوب لـ torTalk باستخدام الكاميرا.
-machine-camera-unknown = لا تعطي هذه الكاميرا صورًا يستطيع torTalk قراءتها.
+machine-camera-unknown = تنسيق فيديو هذه الكاميرا غير مدعوم.

@@ -1,13 +1,13 @@
 doctor-node-silent =
     torTalk لا يستجيب
-    انظر هل هذا الحاسوب أو قرصه مشغول.
+    تحقّق هل هذا الحاسوب أو قرصه مشغول.
 doctor-node-fails =
-    لا يُخبر torTalk عن حاله
+    تعذّر الحصول على حالة torTalk
     { $error }
 doctor-node-runs = torTalk يعمل
 doctor-node-older =
-    يعمل لهذه النافذة torTalk أقدم، لذلك لم يُفحص كل شيء
-    أغلقه، ثم شغّل هذا من جديد.
+    يعمل إصدار أقدم من torTalk في الخلفية، لذلك تُخطّيت بعض الفحوص
+    أغلقه ثم أعد تشغيل هذا التطبيق.
 doctor-copies = { side-elsewhere }
 doctor-copies-before = { side-elsewhere-before }
 doctor-store-works = يمكن حفظ الرسائل الجديدة
@@ -18,10 +18,10 @@ doctor-messages-readable = يستطيع torTalk فتح رسائلك
 doctor-messages-fail =
     لا يستطيع torTalk فتح رسائلك
     { $error }
-doctor-folder-closed = أنت وحدك تستطيع رؤية مجلد محادثاتك
+doctor-folder-closed = أنت وحدك تستطيع الوصول إلى مجلد ملفك الشخصي
 doctor-folder-open =
-    يستطيع آخرون على هذا الحاسوب رؤية مجلد محادثاتك
-    أغلقه أمامهم: chmod 700 '{ $dir }'
+    يستطيع مستخدمون آخرون لهذا الحاسوب الوصول إلى مجلد ملفك الشخصي
+    لتقييد الوصول شغّل: chmod 700 '{ $dir }'
 doctor-disk-full =
     لم يبق على هذا القرص سوى { $free_mib } ميغابايت
     أفرغ بعض المساحة.
@@ -29,20 +29,20 @@ doctor-disk-free = على هذا القرص { $free_mib } ميغابايت فا�
 doctor-disk-unknown = لا يُعرف كم بقي فارغًا على هذا القرص
 doctor-clock-long-ago =
     تشير الساعة إلى { $time }، وذلك منذ زمن بعيد
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-clock-behind-stored =
     الساعة متأخرة { $off_ms } عمّا حُفظ هنا
-    انظر هل هي صحيحة.
+    تحقّق هل هي صحيحة.
 doctor-clock-certificate =
     تشير الساعة إلى { $time }، وبحسبها لا تصلح شهادة { $url }
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-clock-right = تشير الساعة إلى { $time }
 doctor-clock-behind =
     الساعة متأخرة { $off_ms } مقارنةً بساعات أخرى عددها { $count }
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-clock-ahead =
     الساعة متقدمة { $off_ms } مقارنةً بساعات أخرى عددها { $count }
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-clock-behind-one =
     الساعة متأخرة { $off_ms } عن ساعة { $whose }
     اضبط الخاطئة منهما.
@@ -51,11 +51,11 @@ doctor-clock-ahead-one =
     اضبط الخاطئة منهما.
 doctor-clock-of-ahead =
     ساعة { $whose } متقدمة { $off_ms }
-    أخبرهم، أو انظر هل ساعتك صحيحة.
+    أخبرهم، أو تحقّق هل ساعتك صحيحة.
 doctor-clock-of-behind =
     ساعة { $whose } متأخرة { $off_ms }
-    أخبرهم، أو انظر هل ساعتك صحيحة.
-doctor-port-open = ينتظر torTalk الآخرين على المنفذ { $port }
+    أخبرهم، أو تحقّق هل ساعتك صحيحة.
+doctor-port-open = يستمع torTalk على المنفذ { $port }
 doctor-port-free = المنفذ { $port } متاح
 doctor-port-in-use = المنفذ { $port } مستخدم، لذلك يأخذ torTalk منفذًا آخر
 doctor-port-taken =
@@ -65,12 +65,12 @@ doctor-port-unusable =
     لا يستطيع torTalk استخدام المنفذ { $port }
     اختر غيره في الإعدادات.
 doctor-interfaces-unknown =
-    لا يمكن عرض شبكات هذا الحاسوب
+    تعذّر سرد واجهات الشبكة
     { $error }
 doctor-interface-missing =
-    الشبكة { $name } غير موجودة
+    واجهة الشبكة { $name } غير متاحة
     صِلها، أو اختر غيرها في الإعدادات.
-doctor-interfaces-used = الشبكات المستخدمة: { $names }
+doctor-interfaces-used = واجهات الشبكة المستخدمة: { $names }
 doctor-interfaces-none =
     هذا الحاسوب غير متصل بأي شبكة
     صِله بواحدة.
@@ -79,54 +79,54 @@ doctor-interfaces-virtual =
     صِله بشبكة أخرى، أو اختر تلك في الإعدادات.
 doctor-firewall-lets = اتصالات هذا الحاسوب بنفسه تعمل
 doctor-firewall-on =
-    لا يسمح { $name } في هذا الحاسوب بالدخول إلا لما أُذن له به
-    ليصل إليك الآخرون شغّل: { $command }
+    جدار الحماية { $name } يعمل وقد يحجب الاتصالات الواردة
+    للسماح لـ torTalk شغّل: { $command }
 doctor-firewall-blocks =
     جدار الحماية في هذا الحاسوب يحجب المنفذ { $port }
     اسمح بالدخول عبر منفذ TCP { $port }.
 doctor-firewall-keeps-in =
     جدار الحماية في هذا الحاسوب لا يسمح بخروج شيء إلى { $address }
     اسمح بخروج TCP.
-doctor-hidden = اخترت ألا يراك أحد
-doctor-discovery-off = لا يجري البحث عن أحد: تُجرَّب العناوين الموجودة في الإعدادات فقط
-doctor-multicast-works = لا شيء على هذا الحاسوب يمنع الناس من أن يجد بعضهم بعضًا
+doctor-hidden = إعداد الظهور لديك «لا أحد»
+doctor-discovery-off = الاكتشاف متوقف: يتصل torTalk بالعناوين الموجودة في الإعدادات فقط
+doctor-multicast-works = لا شيء على هذا الحاسوب يحجب الاكتشاف
 doctor-multicast-blocked =
-    جدار الحماية في هذا الحاسوب يمنع الناس من أن يجد بعضهم بعضًا
-    اسمح بالدخول والخروج عبر منفذ UDP { $port }.
+    جدار الحماية في هذا الحاسوب يحجب اكتشاف القريبين
+    اسمح بالحركة الواردة والصادرة على منفذ UDP { $port }.
 doctor-multicast-unsent =
-    لا يجد الناس بعضهم بعضًا تلقائيًا على { $interface }
-    أضفهم بدعوة، أو اكتب عناوينهم في الإعدادات.
+    الاكتشاف التلقائي لا يعمل على { $interface }
+    أضف جهات الاتصال بدعوة، أو أدخل عناوين IP الخاصة بهم في الإعدادات.
 doctor-multicast-unheard =
-    برنامج آخر يمنع الناس من أن يجد بعضهم بعضًا
-    انظر أي برنامج يستخدم منفذ UDP { $port }.
+    تطبيق آخر يحجب اكتشاف القريبين
+    تحقق من التطبيق الذي يستخدم منفذ UDP { $port }.
 doctor-multicast-lost =
-    { $address } متصل، لكن الناس هنا لا يجدون بعضهم بعضًا تلقائيًا
-    إما أن هذه الشبكة تمنع ذلك، أو أنهم يختفون. اكتب عناوين الأشخاص في الإعدادات.
-doctor-neighbour-refuses = سُمع { $address }، لكنه لا يرد على المنفذ { $port }
+    { $address } متصل، لكن الاكتشاف التلقائي لا يجد أحدًا
+    إما أن هذه الشبكة تحجب الاكتشاف أو أن الآخرين مخفيون. أدخل عناوين IP الخاصة بهم في الإعدادات.
+doctor-neighbour-refuses = اكتُشف { $address }، لكنه لا يقبل الاتصالات على المنفذ { $port }
 doctor-neighbour-blocked =
     { $address } يرد، لكن ليس على المنفذ { $port }: جدار حماية هناك أو هنا يعيق الطريق
     اسمح هناك بالدخول عبر منفذ TCP { $port }، وهنا بخروج TCP.
 doctor-neighbours-silent =
-    يُسمع { $addresses } لكن لا يمكن الوصول إليه، بخلاف غيره
-    ربما يحجب جدار حماية هناك كل شيء.
+    أجهزة مكتشفة يتعذّر الوصول إليها: { $addresses }. يمكن الوصول إلى غيرها
+    ربما يحجب جدار حمايتها كل الاتصالات.
 doctor-neighbours-apart =
-    هذه الشبكة تفصل الأجهزة بعضها عن بعض، أو أن جدران حمايتها تحجب كل شيء
-    يُسمع { $addresses } لكن لا يمكن الوصول إليه. استخدم شبكة أخرى، مثل نقطة اتصال هاتف، أو مرحّلًا.
+    هذه الشبكة تعزل الأجهزة بعضها عن بعض، أو أن جدران حمايتها تحجب كل الاتصالات
+    أجهزة مكتشفة يتعذّر الوصول إليها: { $addresses }. استخدم شبكة أخرى، مثل نقطة اتصال هاتف، أو مرحّلًا.
 doctor-neighbours-none =
-    لا يُسمع أحد: إما أنه لا أحد هنا، أو أن هذه الشبكة تمنع الناس من أن يجد بعضهم بعضًا
-    يمكنك كتابة عنوان شخص في الإعدادات.
-doctor-neighbours-here = المسموعون: { $heard } · المتصلون: { $linked }
-doctor-relays-unknown = لا يُعرف حال مرحّلاتك
-doctor-safety-on = الأمان يعمل: لا يمكن الوصول إلى ما ليس على شبكة Wi-Fi هذه
+    لم يُعثر على أجهزة: إما أنه لا أحد بالقرب منك أو أن هذه الشبكة تحجب الاكتشاف
+    يمكنك إدخال عنوان IP لجهاز في الإعدادات.
+doctor-neighbours-here = المكتشفة: { $heard } · المتصلة: { $linked }
+doctor-relays-unknown = حالة مرحّلاتك غير معروفة
+doctor-safety-on = الأمان يعمل: لا يمكن الوصول إلى شيء خارج الشبكة المحلية
 doctor-tor-clock-ahead =
     الساعة متقدمة { $off_ms }، وTor يحتاجها مضبوطة
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-tor-clock-behind =
     الساعة متأخرة { $off_ms }، وTor يحتاجها مضبوطة
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-tor-clock =
     الساعة غير مضبوطة، وTor يحتاجها مضبوطة
-    اضبطها.
+    اضبط التاريخ والوقت.
 doctor-tor-no-network =
     لا يجد Tor شبكة
     صِل هذا الحاسوب بواحدة.
@@ -140,10 +140,10 @@ doctor-tor-transport-unknown =
     ينقص برنامج تحتاجه جسورك
     ثبّت البرنامج الخاص بـ { $name }.
 doctor-tor-missing-here =
-    Tor غير موجود على هذا الحاسوب
+    Tor غير مثبّت
     احصل عليه من هنا: { $page }
 doctor-tor-other-program =
-    في المكان الذي ينبغي أن يكون فيه Tor برنامج آخر: { $socks }
+    البرنامج الذي يستمع على { $socks } ليس Tor
     أغلقه وشغّل Tor.
 doctor-tor-silent =
     لا يردّ Tor على { $socks }
@@ -155,14 +155,14 @@ doctor-tor-fails =
     لا يتقدم Tor
     { $error }
 doctor-tor-folder =
-    يستخدم برنامج آخر Tor الخاص بـ torTalk هذا
+    يستخدم برنامج آخر نسخة Tor الخاصة بهذا الملف الشخصي
     أغلقه.
 doctor-tor-settings =
-    لا يمكن استخدام Tor كما تقول الإعدادات
+    لا يمكن استخدام Tor بالإعدادات الحالية
     { $error }
 doctor-tor-unknown = لا يعمل Tor
-doctor-tor-works = يعمل Tor
-doctor-tor-starting = يجري تجهيز Tor: { $percent } %
+doctor-tor-works = Tor متصل
+doctor-tor-starting = جارٍ الاتصال بـ Tor: { $percent } %
 doctor-network-not-trusted =
     الأمان يعمل، لذلك لا يُبحث عن أحد على { $interface }
     ثق بهذه الشبكة إن كانت لك أو لأصدقائك.
@@ -170,7 +170,7 @@ doctor-local-relay =
     { $url } على شبكة محلية لا يصل إليها Tor
     ثق بالشبكة التي هو عليها، أو استخدم مرحّلًا على الإنترنت.
 doctor-tor-missing =
-    Tor غير موجود على هذا الحاسوب
+    Tor غير مثبّت
     ثبّته: { $command }
 doctor-setting-unusable =
     يتعذر استخدام أحد الإعدادات

@@ -1,19 +1,19 @@
 # model-translated
 
-talk-here = هنا الآن
-talk-away-friends = ليس هنا · الرسائل تنتظره أو تنتظر جهة اتصال مشتركة
-talk-away-relay = ليس هنا · المرحّل يحتفظ برسائلك
-talk-away-relay-untried = ليس هنا · سيجرّب torTalk مرحّله
-talk-away-relay-failed = ليس هنا · يتعذّر استخدام مرحّله
+talk-here = متصل
+talk-away-friends = غير متصل · الرسائل تنتظره أو تنتظر جهة اتصال مشتركة
+talk-away-relay = غير متصل · تذهب الرسائل إلى مرحّله
+talk-away-relay-untried = غير متصل · سيجرّب torTalk مرحّله
+talk-away-relay-failed = غير متصل · يتعذّر استخدام مرحّله
 talk-relay-plain = مرحّل { $name } ({ $address }) غير مشفّر، لذا لا يُستخدم. تصل الرسائل مباشرة أو عبر جهة اتصال فقط.
 talk-relay-plain-ask = اطلب من { $name } استخدام مرحّل https:// أو onion.
 talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https:// أو onion، أو أضف { $url } إلى المرحّلات في الإعدادات واسمح باتصال غير مشفّر.
 talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة، وتصل الرسائل أيضًا حين تكونان على الشبكة نفسها.
-talk-not-accepted = لم يقبل بعد
-talk-moved = لديه مفتاح جديد: قارنا الأرقام
+talk-not-accepted = طلب الإضافة قيد الانتظار
+talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
 talk-blocked = محظور · لا يصل منه شيء
-talk-verified = تأكدت أن هذا { $name }
+talk-verified = تم التحقق من { $name }
 talk-other-name = في قائمتك { $wanted } من قبل، لذلك الاسم هنا { $name }
 talk-asked-again = { $count ->
     [zero] طلب { $name } من جديد رسائل كانت قد وصلت. يفعل ذلك جهاز جديد أو مستعاد. إن لم يكن هناك جهاز كهذا فاسأل { $name } شخصيًا: قد يكون المفتاح عند شخص آخر.
@@ -24,26 +24,26 @@ talk-asked-again = { $count ->
    *[other] طلب { $name } من جديد { $count } رسالة كانت قد وصلت. يفعل ذلك جهاز جديد أو مستعاد. إن لم يكن هناك جهاز كهذا فاسأل { $name } شخصيًا: قد يكون المفتاح عند شخص آخر.
 }
 talk-too-much = يكتب { $name } كثيرًا حتى إن الباقي ينتظر، وإلا امتلأ هذا القرص. الحظر ينهي ذلك.
-talk-given-up = تخلّى { $name } عن مفتاحه. من يكتب به شخص آخر.
+talk-given-up = أبطل { $name } مفتاحه. من ما زال يستخدمه شخص آخر.
 
 talk-safety-off = الأمان متوقف · المرحّلات ترى عنوان IP
 talk-safety-idle = الأمان متوقف
-talk-safety-starting = الأمان يعمل · لا يخرج شيء حتى يجهز Tor
-talk-safety-on = الأمان يعمل · مكانك مخفي عن المرحّلات
+talk-safety-starting = الأمان يعمل · الإرسال معلّق حتى يجهز Tor
+talk-safety-on = الأمان يعمل · عنوان IP مخفي عن المرحّلات
 talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
 talk-safety-failed = Tor غير متصل · لا يُرسل شيء
-talk-away-no-tor = ليس هنا · لا يخرج شيء حتى يعمل Tor
+talk-away-no-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
 talk-safety-turning-on = لم يعمل الأمان بعد
 talk-safety-turning-off = يجري إيقاف الأمان
 
 talk-search = بحث في هذه المحادثة
-talk-search-above = النتيجة الأعلى
-talk-search-below = النتيجة الأسفل
+talk-search-above = النتيجة السابقة
+talk-search-below = النتيجة التالية
 talk-search-close = إنهاء البحث
 talk-hits = { $at } من { $count }
 talk-no-hits = لا نتائج
 
-talk-is-it = هل هذا { $name } حقًا؟
+talk-is-it = التحقق من { $name }
 talk-rename = إعادة التسمية
 talk-mute = كتم الصوت
 talk-unmute = إلغاء كتم الصوت
@@ -60,14 +60,14 @@ talk-missing = { $count ->
     [many] { $count } رسالة قبل هذه لم تصل بعد
    *[other] { $count } رسالة قبل هذه لم تصل بعد
 }
-talk-late = كُتبت { $written }، ووصلت { $came }
+talk-late = أُرسلت { $written }، واستُلمت { $came }
 talk-newer-version = تحتاج هذه الرسالة إلى إصدار أحدث من torTalk
-talk-asked-them = طلبت من { $name } أن يكون من جهات اتصالك
-talk-asked-me = طلب { $name } أن يكون من جهات اتصالك
+talk-asked-them = أرسلت طلب إضافة إلى { $name }
+talk-asked-me = أرسل إليك { $name } طلب إضافة
 talk-you = أنت
 talk-said = { $name }: { $text }، { $time }
-talk-nothing = اكتب أول كلمة إلى { $name }
-talk-nothing-accepted = لم يقبل { $name } بعد. ما تكتبه ينطلق فور قبوله.
+talk-nothing = لا رسائل مع { $name } بعد
+talk-nothing-accepted = لم يقبل { $name } طلبك بعد. ستُرسل رسائلك فور قبوله.
 
 talk-down = { $count ->
     [0] إلى أحدث رسالة
@@ -85,7 +85,7 @@ talk-up = { $count ->
    *[other] { $count } رسالة جديدة بالأعلى
 }
 
-talk-write-to = اكتب إلى { $name }
+talk-write-to = رسالة إلى { $name }
 talk-send = إرسال
 talk-emoji = رموز تعبيرية
 talk-emoji-search = ابحث عن رمز (بالإنجليزية)
@@ -135,7 +135,7 @@ talk-stopped = أُوقفت
 talk-not-sent = لم تُرسل
 talk-not-sent-long = أطول من أن تُرسل
 
-talk-where = أين رسالتي؟
+talk-where = تفاصيل التسليم
 talk-step-wrote = كتبتها أنت
 talk-step-took = حملها { $name } معه
 talk-step-somebody = حملها شخص قريب معه
@@ -156,32 +156,32 @@ talk-next-confirm = لم يؤكد جهاز { $name } استلامها بعد
 talk-next-relay = لم يستلمها { $name } بعد
 talk-next-read = لم يُعرف بعد هل قرأها { $name }
 
-talk-stop = إيقاف إرسالها
-talk-stop-late = من يحملها الآن قد يوصلها رغم ذلك.
-talk-again = إرسالها مجددًا
+talk-stop = إلغاء الإرسال
+talk-stop-late = قد تصل النسخ التي سبق تمريرها.
+talk-again = إعادة الإرسال
 talk-shorten = اختصارها وإرسالها مجددًا
-talk-forget = حذفها
+talk-forget = حذف
 
 talk-copy = نسخ
 talk-copy-marked = نسخ المحدد
-talk-where-short = أين هي؟
+talk-where-short = تفاصيل التسليم
 
-talk-link = هل تريد فتح هذه الصفحة؟
+talk-link = هل تريد فتح هذا الرابط؟
 talk-link-host = تقود إلى { $host }
-talk-link-open-net = يفتحها متصفحك عبر الإنترنت، دون حماية torTalk.
+talk-link-open-net = يفتحه متصفحك عبر الإنترنت، دون حماية torTalk.
 talk-link-doubt = بعض حروف هذا الاسم قد تشبه حروفًا أخرى. دقّق فيها جيدًا.
 talk-link-open = فتح في المتصفح
-talk-link-copy = نسخ العنوان
+talk-link-copy = نسخ الرابط
 
 talk-choose = اختر محادثة
 talk-choose-hint = أو ألقِ التحية على شخص قريب.
-talk-choose-alone = اختر محادثة من القائمة.
-talk-empty = لا أحد هنا بعد
+talk-choose-alone = محادثاتك في الشريط الجانبي.
+talk-empty = لا جهات اتصال بعد
 talk-empty-hint =
-    من لديهم torTalk على شبكة Wi-Fi هذه يظهرون تلقائيًا.
-    ولغيرهم توجد دعوة.
-talk-add = إضافة شخص
-talk-why-nobody = لماذا لا أرى أحدًا؟
+    يظهر مستخدمو torTalk على هذه الشبكة تلقائيًا.
+    أضف غيرهم بدعوة.
+talk-add = إضافة جهة اتصال
+talk-why-nobody = تشخيص الشبكة
 talk-empty-nearby = هناك أشخاص بالقرب منك
 talk-empty-nearby-hint = اختر شخصًا من القائمة وألقِ التحية.
 talk-empty-request = لديك طلب اتصال

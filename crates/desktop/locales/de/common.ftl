@@ -18,10 +18,10 @@ edit-too-long = Nichts wurde eingefügt: Dieses Feld fasst höchstens { $limit }
 
 title-unread = ({ $count }) torTalk
 notify-new = Neue Nachricht
-notify-somebody = Jemand hat dir geschrieben
-notify-hello = Jemand Neues sagt Hallo
+notify-somebody = Du hast eine neue Nachricht
+notify-hello = Neue Kontaktanfrage
 tray-open = torTalk öffnen
-tray-pause = Mitteilungen pausieren
+tray-pause = Benachrichtigungen pausieren
 tray-quit = torTalk beenden
 
 machine-invite-file = torTalk-Einladung
@@ -39,8 +39,8 @@ machine-file-denied = Du darfst diese Datei nicht öffnen.
 machine-file-unread = Diese Datei lässt sich nicht lesen.
 machine-file-no-picture = Das ist kein Bild in PNG, JPEG oder WebP.
 machine-file-large = Dieses Bild ist zu groß.
-machine-nothing-copied = Es wurde kein Bild kopiert.
-machine-camera-gone = Die Kamera ist nicht mehr da.
+machine-nothing-copied = In der Zwischenablage ist kein Bild.
+machine-camera-gone = Die Kamera wurde getrennt.
 machine-camera-busy = Ein anderes Programm benutzt die Kamera. Schließ es und versuch es noch einmal.
-machine-camera-denied = Dieser Computer lässt torTalk nicht an die Kamera.
-machine-camera-unknown = Diese Kamera liefert keine Bilder, die torTalk lesen kann.
+machine-camera-denied = torTalk hat keine Berechtigung für die Kamera.
+machine-camera-unknown = Das Videoformat dieser Kamera wird nicht unterstützt.

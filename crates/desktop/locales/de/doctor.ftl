@@ -1,13 +1,13 @@
 doctor-node-silent =
     torTalk antwortet nicht
-    Schau, ob dieser Computer oder seine Festplatte beschäftigt ist.
+    Prüfe, ob dieser Computer oder seine Festplatte beschäftigt ist.
 doctor-node-fails =
-    torTalk gibt keine Auskunft
+    Der Status von torTalk konnte nicht abgefragt werden
     { $error }
 doctor-node-runs = torTalk läuft
 doctor-node-older =
-    Für dieses Fenster läuft ein älteres torTalk, deshalb wurde nicht alles angesehen
-    Beende es und starte dieses hier neu.
+    Im Hintergrund läuft eine ältere Version von torTalk, daher wurden einige Prüfungen übersprungen
+    Beende sie und starte diese App neu.
 doctor-copies = { side-elsewhere }
 doctor-copies-before = { side-elsewhere-before }
 doctor-store-works = Neue Nachrichten lassen sich speichern
@@ -18,44 +18,44 @@ doctor-messages-readable = torTalk kann deine Nachrichten öffnen
 doctor-messages-fail =
     torTalk kann deine Nachrichten nicht öffnen
     { $error }
-doctor-folder-closed = Nur du kannst in den Ordner deiner Chats sehen
+doctor-folder-closed = Nur du hast Zugriff auf deinen Profilordner
 doctor-folder-open =
-    Andere an diesem Computer können in den Ordner deiner Chats sehen
-    Schließ ihn für sie: chmod 700 '{ $dir }'
+    Andere Nutzer dieses Computers haben Zugriff auf deinen Profilordner
+    So schränkst du den Zugriff ein: chmod 700 '{ $dir }'
 doctor-disk-full =
     Auf dieser Festplatte sind nur noch { $free_mib } MB frei
     Schaff etwas Platz.
 doctor-disk-free = Auf dieser Festplatte sind { $free_mib } MB frei
 doctor-disk-unknown = Wie viel auf dieser Festplatte frei ist, lässt sich nicht sagen
 doctor-clock-long-ago =
-    Die Uhr sagt { $time }, und das ist lange her
-    Stell sie richtig.
+    Die Systemuhr steht auf { $time }, weit in der Vergangenheit
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-clock-behind-stored =
-    Die Uhr geht { $off_ms } nach, gemessen an dem, was hier gespeichert ist
-    Schau, ob sie stimmt.
+    Die Systemuhr geht { $off_ms } nach, gemessen an dem, was hier gespeichert ist
+    Prüfe, ob sie stimmt.
 doctor-clock-certificate =
-    Die Uhr sagt { $time }, und danach gilt das Zertifikat von { $url } nicht
-    Stell sie richtig.
-doctor-clock-right = Die Uhr sagt { $time }
+    Die Systemuhr steht auf { $time }; zu dieser Zeit ist das Zertifikat von { $url } ungültig
+    Stelle Datum und Uhrzeit richtig ein.
+doctor-clock-right = Systemuhr: { $time }
 doctor-clock-behind =
-    Die Uhr geht { $off_ms } nach, verglichen mit { $count } anderen
-    Stell sie richtig.
+    Die Systemuhr geht { $off_ms } nach, verglichen mit { $count } anderen
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-clock-ahead =
-    Die Uhr geht { $off_ms } vor, verglichen mit { $count } anderen
-    Stell sie richtig.
+    Die Systemuhr geht { $off_ms } vor, verglichen mit { $count } anderen
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-clock-behind-one =
-    Die Uhr geht { $off_ms } nach, verglichen mit der von { $whose }
+    Die Systemuhr geht { $off_ms } nach, verglichen mit der von { $whose }
     Stell die richtig, die falsch geht.
 doctor-clock-ahead-one =
-    Die Uhr geht { $off_ms } vor, verglichen mit der von { $whose }
+    Die Systemuhr geht { $off_ms } vor, verglichen mit der von { $whose }
     Stell die richtig, die falsch geht.
 doctor-clock-of-ahead =
-    Die Uhr von { $whose } geht { $off_ms } vor
+    Die Systemuhr von { $whose } geht { $off_ms } vor
     Sag es ihnen, oder schau, ob deine stimmt.
 doctor-clock-of-behind =
-    Die Uhr von { $whose } geht { $off_ms } nach
+    Die Systemuhr von { $whose } geht { $off_ms } nach
     Sag es ihnen, oder schau, ob deine stimmt.
-doctor-port-open = torTalk wartet an Port { $port } auf andere
+doctor-port-open = torTalk lauscht auf Port { $port }
 doctor-port-free = Port { $port } ist frei
 doctor-port-in-use = Port { $port } ist belegt, deshalb nimmt torTalk einen anderen
 doctor-port-taken =
@@ -65,12 +65,12 @@ doctor-port-unusable =
     torTalk kann Port { $port } nicht benutzen
     Wähl in den Einstellungen einen anderen.
 doctor-interfaces-unknown =
-    Die Netze dieses Computers lassen sich nicht auflisten
+    Die Netzwerkschnittstellen konnten nicht aufgelistet werden
     { $error }
 doctor-interface-missing =
-    Das Netz { $name } ist nicht da
-    Verbinde es, oder wähl in den Einstellungen ein anderes.
-doctor-interfaces-used = Benutzte Netze: { $names }
+    Die Netzwerkschnittstelle { $name } ist nicht verfügbar
+    Verbinde sie oder wähle in den Einstellungen eine andere.
+doctor-interfaces-used = Verwendete Netzwerkschnittstellen: { $names }
 doctor-interfaces-none =
     Dieser Computer ist in keinem Netz
     Verbinde ihn mit einem.
@@ -79,54 +79,54 @@ doctor-interfaces-virtual =
     Verbinde ihn mit einem anderen, oder wähl dieses in den Einstellungen.
 doctor-firewall-lets = Verbindungen dieses Computers mit sich selbst kommen durch
 doctor-firewall-on =
-    { $name } auf diesem Computer lässt nur herein, was man ihm erlaubt hat
-    Damit andere durchkommen, führ das aus: { $command }
+    Die Firewall { $name } ist aktiv und blockiert möglicherweise eingehende Verbindungen
+    So erlaubst du torTalk: { $command }
 doctor-firewall-blocks =
-    Die Firewall dieses Computers sperrt Port { $port }
-    Lass TCP-Port { $port } herein.
+    Die Firewall dieses Computers blockiert Port { $port }
+    Erlaube eingehende Verbindungen auf TCP-Port { $port }.
 doctor-firewall-keeps-in =
-    Die Firewall dieses Computers lässt nichts zu { $address } hinaus
-    Lass TCP hinaus.
-doctor-hidden = Du hast gewählt, dass dich niemand sehen kann
-doctor-discovery-off = Leute werden nicht gesucht: Nur Adressen aus den Einstellungen werden versucht
-doctor-multicast-works = Nichts auf diesem Computer hindert Leute daran, einander zu finden
+    Die Firewall dieses Computers blockiert ausgehende Verbindungen zu { $address }
+    Erlaube ausgehende TCP-Verbindungen.
+doctor-hidden = Deine Sichtbarkeit steht auf „Niemand“
+doctor-discovery-off = Die Erkennung ist aus: torTalk verbindet sich nur mit den Adressen aus den Einstellungen
+doctor-multicast-works = Nichts auf diesem Computer blockiert die Erkennung
 doctor-multicast-blocked =
-    Die Firewall dieses Computers hindert Leute daran, einander zu finden
-    Lass UDP-Port { $port } herein und hinaus.
+    Die Firewall dieses Computers blockiert die Erkennung von Personen in der Nähe
+    Erlaube ein- und ausgehenden Verkehr auf UDP-Port { $port }.
 doctor-multicast-unsent =
-    In { $interface } finden Leute einander nicht von selbst
-    Füg sie mit einer Einladung hinzu, oder trag ihre Adressen in den Einstellungen ein.
+    Die automatische Erkennung funktioniert auf { $interface } nicht
+    Füge Kontakte per Einladung hinzu oder trage ihre IP-Adressen in den Einstellungen ein.
 doctor-multicast-unheard =
-    Ein anderes Programm hindert Leute daran, einander zu finden
-    Schau, welches UDP-Port { $port } benutzt.
+    Eine andere App blockiert die Erkennung von Personen in der Nähe
+    Prüfe, welche App UDP-Port { $port } verwendet.
 doctor-multicast-lost =
-    { $address } ist verbunden, aber hier finden Leute einander nicht von selbst
-    Entweder verhindert es dieses Netz, oder sie verstecken sich. Trag Adressen von Leuten in den Einstellungen ein.
-doctor-neighbour-refuses = { $address } war zu hören, antwortet aber nicht an Port { $port }
+    { $address } ist verbunden, aber die automatische Erkennung findet niemanden
+    Entweder blockiert dieses Netzwerk sie, oder die anderen sind unsichtbar. Trage ihre IP-Adressen in den Einstellungen ein.
+doctor-neighbour-refuses = { $address } wurde erkannt, nimmt aber auf Port { $port } keine Verbindungen an
 doctor-neighbour-blocked =
-    { $address } antwortet, aber nicht an Port { $port }: Eine Firewall dort oder hier ist im Weg
-    Lass dort TCP-Port { $port } herein und hier TCP hinaus.
+    { $address } antwortet, aber eine Firewall dort oder hier blockiert Port { $port }
+    Erlaube dort eingehend TCP-Port { $port } und hier ausgehendes TCP.
 doctor-neighbours-silent =
-    { $addresses } ist zu hören, aber nicht zu erreichen, andere schon
-    Vielleicht sperrt dort eine Firewall alles.
+    Erkannt, aber nicht erreichbar: { $addresses }. Andere Geräte sind erreichbar
+    Möglicherweise blockiert dort eine Firewall alle Verbindungen.
 doctor-neighbours-apart =
-    Dieses Netz hält Geräte getrennt, oder ihre Firewalls sperren alles
-    { $addresses } ist zu hören, aber nicht zu erreichen. Nimm ein anderes Netz, zum Beispiel den Hotspot eines Handys, oder ein Relay.
+    Dieses Netzwerk isoliert Geräte voneinander, oder ihre Firewalls blockieren alle Verbindungen
+    Erkannt, aber nicht erreichbar: { $addresses }. Verwende ein anderes Netzwerk, etwa einen Handy-Hotspot, oder ein Relay.
 doctor-neighbours-none =
-    Niemand ist zu hören: Niemand ist hier, oder dieses Netz hindert Leute daran, einander zu finden
-    Du kannst in den Einstellungen die Adresse von jemandem eintragen.
-doctor-neighbours-here = Zu hören: { $heard } · verbunden: { $linked }
-doctor-relays-unknown = Wie es um deine Relays steht, ist nicht bekannt
-doctor-safety-on = Der Schutz ist an: Was nicht in diesem Wi-Fi ist, wird nicht erreicht
+    Keine Geräte gefunden: Entweder ist niemand in der Nähe, oder dieses Netzwerk blockiert die Erkennung
+    Du kannst die IP-Adresse eines Geräts in den Einstellungen eintragen.
+doctor-neighbours-here = Erkannt: { $heard } · verbunden: { $linked }
+doctor-relays-unknown = Der Status deiner Relays ist unbekannt
+doctor-safety-on = Der Schutz ist an: Außerhalb des lokalen Netzwerks ist nichts erreichbar
 doctor-tor-clock-ahead =
-    Die Uhr geht { $off_ms } vor, und Tor braucht sie richtig
-    Stell sie richtig.
+    Die Systemuhr geht { $off_ms } vor, und Tor benötigt die genaue Zeit
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-tor-clock-behind =
-    Die Uhr geht { $off_ms } nach, und Tor braucht sie richtig
-    Stell sie richtig.
+    Die Systemuhr geht { $off_ms } nach, und Tor benötigt die genaue Zeit
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-tor-clock =
-    Die Uhr geht falsch, und Tor braucht sie richtig
-    Stell sie richtig.
+    Die Systemuhr geht falsch, und Tor benötigt die genaue Zeit
+    Stelle Datum und Uhrzeit richtig ein.
 doctor-tor-no-network =
     Tor findet kein Netz
     Verbinde diesen Computer mit einem.
@@ -140,37 +140,37 @@ doctor-tor-transport-unknown =
     Ein Programm fehlt, das deine Brücken brauchen
     Installier das für { $name }.
 doctor-tor-missing-here =
-    Tor ist nicht auf diesem Computer
+    Tor ist nicht installiert
     Hier gibt es das: { $page }
 doctor-tor-other-program =
-    Wo Tor sein sollte, ist ein anderes Programm: { $socks }
+    Das Programm unter { $socks } ist nicht Tor
     Beende es und starte Tor.
 doctor-tor-silent =
     Tor antwortet nicht unter { $socks }
     Starte es.
 doctor-tor-unproved =
-    Über das Tor unter { $socks } wurde noch nichts erreicht, und es sagt nicht, ob es geht
-    Füg ein Relay hinzu, oder lass torTalk den Control-Port von Tor benutzen.
+    Über Tor unter { $socks } kam noch keine Verbindung zustande, und Tor meldet seinen Status nicht
+    Füge ein Relay hinzu oder gib torTalk Zugriff auf den Control-Port von Tor.
 doctor-tor-fails =
     Tor kommt nicht weiter
     { $error }
 doctor-tor-folder =
-    Ein anderes Programm benutzt das Tor von diesem torTalk
+    Ein anderes Programm verwendet die Tor-Instanz dieses Profils
     Beende es.
 doctor-tor-settings =
-    So, wie es in den Einstellungen steht, geht Tor nicht
+    Mit den aktuellen Einstellungen kann Tor nicht verwendet werden
     { $error }
-doctor-tor-unknown = Tor geht nicht
-doctor-tor-works = Tor geht
-doctor-tor-starting = Tor wird vorbereitet: { $percent } %
+doctor-tor-unknown = Tor funktioniert nicht
+doctor-tor-works = Tor ist verbunden
+doctor-tor-starting = Verbindung zu Tor wird aufgebaut: { $percent } %
 doctor-network-not-trusted =
     Der Schutz ist an, deshalb wird in { $interface } niemand gesucht
     Vertrau diesem Netz, wenn es deins ist oder das von Freunden.
 doctor-local-relay =
-    { $url } ist in irgendeinem lokalen Netz, wohin Tor nicht führt
-    Vertrau dem Netz, in dem es ist, oder nimm ein Relay im Internet.
+    { $url } liegt in einem lokalen Netzwerk, das Tor nicht erreicht
+    Vertraue diesem Netzwerk oder verwende ein Relay im Internet.
 doctor-tor-missing =
-    Tor ist nicht auf diesem Computer
+    Tor ist nicht installiert
     Installier es: { $command }
 doctor-setting-unusable =
     Eine Einstellung kann nicht verwendet werden

@@ -2,87 +2,87 @@
 
 settings-save = Speichern
 
-settings-restart = Manches davon gilt erst, wenn torTalk neu gestartet ist.
+settings-restart = Einige Änderungen werden nach einem Neustart wirksam.
 settings-restart-now = torTalk neu starten
-settings-restart-other = Ein anderes Programm führt torTalk für dieses Fenster aus. Manches hier gilt erst, wenn es neu gestartet ist.
+settings-restart-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Einige Änderungen werden nach dessen Neustart wirksam.
 
 settings-name = Dein Name
-settings-name-means = Andere sehen diesen Namen und diese Farben
-settings-name-long = Das ist zu lang für einen Namen
+settings-name-means = Andere sehen diesen Namen und diesen Avatar
+settings-name-long = Dieser Name ist zu lang
 settings-name-letters = Darin steckt ein unsichtbares Zeichen
 settings-no-name = Noch kein Name
 
-settings-people = Leute
-settings-visible = Wer mich hier sehen kann
+settings-people = Datenschutz
+settings-visible = Wer mich in der Nähe sehen kann
 settings-visible-also = verbergen versteckt unsichtbar privat sichtbar
 settings-visible-everyone = Alle
 settings-visible-contacts = Kontakte
 settings-visible-nobody = Niemand
-settings-visible-everyone-means = Alle mit torTalk in diesem Wi-Fi sehen deinen Namen.
+settings-visible-everyone-means = Alle mit torTalk in diesem Netzwerk sehen deinen Namen.
 settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere können sehen, dass torTalk auf diesem Computer läuft.
-settings-visible-nobody-means = Niemand in diesem Wi-Fi findet dich, und du findest niemanden.
+settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden.
 settings-visible-untrusted = Der Schutz ist an und kein Netz hier ist vertrauenswürdig, daher sieht dich gerade niemand in der Nähe.
-settings-carry = Nachrichten für Freunde mitnehmen
-settings-carry-means = Sie sind verschlossen, du kannst sie nicht lesen. { $count ->
-    [0] Du hast gerade keine dabei.
-    [one] Du hast gerade eine dabei.
-   *[other] Du hast gerade { $count } dabei.
+settings-carry = Nachrichten für Kontakte weiterleiten
+settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, sobald der Empfänger erreichbar ist. Du kannst sie nicht lesen. { $count ->
+    [0] Derzeit ist keine gespeichert.
+    [one] Derzeit ist { $count } gespeichert.
+   *[other] Derzeit sind { $count } gespeichert.
 }
 settings-read = Lesebestätigungen
 settings-read-on = Kontakte sehen, wenn du ihre Nachrichten gelesen hast.
 settings-read-off = Kontakte sehen, dass eine Nachricht ankam, aber nicht, ob du sie gelesen hast.
-settings-blocked = Blockierte Leute
+settings-blocked = Blockierte Nutzer
 settings-blocked-means = { $count ->
     [0] Niemand
     [one] Eine Person, deren Nachrichten nicht ankommen
-   *[other] { $count } Leute, deren Nachrichten nicht ankommen
+   *[other] { $count } Personen, deren Nachrichten nicht ankommen
 }
-settings-unblock = Freigeben
+settings-unblock = Nicht mehr blockieren
 
-settings-computer = Dieser Computer
-settings-theme = Aussehen
-settings-theme-also = Design Farben dunkel hell Nacht
-settings-theme-system = Wie das System
+settings-computer = Allgemein
+settings-theme = Design
+settings-theme-also = Aussehen Farben dunkel hell Nacht
+settings-theme-system = Systemstandard
 settings-theme-light = Hell
 settings-theme-dark = Dunkel
 settings-animations = Animationen
 settings-animations-also = Bewegung Effekte weniger
-settings-animations-system = Wie das System
+settings-animations-system = Systemstandard
 settings-animations-on = An
 settings-animations-off = Aus
-settings-size = Größe
-settings-size-also = Zoom Schrift größer kleiner Text
+settings-size = Zoomstufe
+settings-size-also = Größe Schrift größer kleiner Text
 settings-size-means = Geht auch mit Strg + und Strg −.
 settings-language = Sprache
-settings-language-system = Wie das System
+settings-language-system = Systemstandard
 settings-clock = Zeitformat
-settings-clock-system = Wie das System
+settings-clock-system = Systemstandard
 settings-clock-12 = 12 Stunden
 settings-clock-24 = 24 Stunden
-settings-notifications = Mitteilungen
+settings-notifications = Benachrichtigungen
 settings-notifications-also = Benachrichtigung Ton Klingel Hinweis Nachricht
-settings-notifications-means = Was andere sehen können, die auf deinen Bildschirm schauen.
-settings-notifications-all = Wer und was
-settings-notifications-names = Nur, wer schreibt
-settings-notifications-hidden = Keine Namen
-settings-notifications-off = Keine
-settings-autostart = Mit dem Computer starten
-settings-background = Weiterlaufen, wenn das Fenster zu ist
-settings-background-means = Nachrichten kommen an, und du nimmst welche für Freunde mit.
+settings-notifications-means = Wer deinen Bildschirm sieht, kann sie lesen.
+settings-notifications-all = Name und Nachricht
+settings-notifications-names = Nur Name
+settings-notifications-hidden = Kein Name, kein Text
+settings-notifications-off = Aus
+settings-autostart = Bei der Anmeldung öffnen
+settings-background = Im Hintergrund weiterlaufen
+settings-background-means = Nachrichten auch bei geschlossenem Fenster empfangen und weiterleiten.
 
 settings-passphrase = Passwort
 settings-passphrase-also = Passphrase Kennwort Sperre sperren verschlüsseln
 settings-passphrase-not-set = Nicht gesetzt: Wer diesen Computer hat, kann deine Chats lesen.
 settings-passphrase-is-set = Gesetzt: Deine Chats sind geschützt, solange torTalk beendet oder gesperrt ist.
-settings-passphrase-other = Ein anderes Programm hat dieses Profil geöffnet. Beende es, um das Passwort zu ändern oder torTalk zu sperren.
+settings-passphrase-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Beende ihn, um das Passwort zu ändern oder torTalk zu sperren.
 settings-passphrase-set = Festlegen…
 settings-passphrase-change = Ändern…
-settings-passphrase-old = Bisheriges Passwort
+settings-passphrase-old = Aktuelles Passwort
 settings-passphrase-new = Neues Passwort
-settings-passphrase-again = Noch einmal dasselbe
-settings-passphrase-differs = Die beiden sind verschieden
+settings-passphrase-again = Passwort bestätigen
+settings-passphrase-differs = Die Passwörter stimmen nicht überein
 settings-passphrase-weak = Leicht zu erraten. Besser sind ein paar Wörter, die nichts miteinander zu tun haben.
-settings-passphrase-fair = Schwer zu erraten. Mit einem Wort mehr ist es sicher.
+settings-passphrase-fair = Schwer zu erraten. Ein weiteres Wort macht es stärker.
 settings-passphrase-strong = Sehr schwer zu erraten
 settings-passphrase-lost = Wenn du es vergisst, kann niemand mehr deine Chats öffnen.
 settings-passphrase-removing = Ohne Passwort kann jeder, der diesen Computer hat, deine Chats lesen.
@@ -96,153 +96,153 @@ settings-lock = Sperren
 settings-lock-now = Jetzt sperren
 settings-lock-means = Bis du das Passwort wieder eingibst, wird nichts gesendet oder empfangen.
 
-settings-recovery-title = Verloren oder gestohlen
+settings-recovery-title = Wiederherstellung
 settings-recovery = Wiederherstellungscode
 settings-recovery-also = verloren gestohlen Zettel Papier Schlüssel neues Gerät Notfall
-settings-recovery-none = Auf Papier beweist er deinen Kontakten, dass du du bist, wenn dieser Computer weg ist. Du hast noch keinen.
-settings-recovery-there = Du hast einen. Bewahre das Papier dort auf, wo es niemand findet, und nicht beim Computer.
-settings-recovery-other = Ein anderes Programm führt torTalk für dieses Fenster aus. Beende es zuerst.
+settings-recovery-none = Noch nicht erstellt. Er beweist deinen Kontakten deine Identität, wenn dieser Computer verloren geht oder gestohlen wird.
+settings-recovery-there = Erstellt. Bewahre das Wiederherstellungsblatt sicher und getrennt von diesem Computer auf.
+settings-recovery-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Beende ihn zuerst.
 settings-recovery-make = Erstellen
-settings-recovery-another = Neuer Code…
-settings-recovery-another-means = Kontakte, die den ersten kennen, glauben keinem anderen. Erstelle nur dann einen neuen, wenn das Papier weg ist: Er gilt für Leute, die du von jetzt an hinzufügst.
+settings-recovery-another = Ersetzen…
+settings-recovery-another-means = Kontakte, die deinen ersten Code kennen, akzeptieren keinen neuen; er gilt nur für künftige Kontakte. Ersetze den Code nur, wenn du das Wiederherstellungsblatt verloren hast.
 settings-recovery-another-now = Neuen Code erstellen
 settings-recovery-code = Wiederherstellungscode
-settings-recovery-address = Meine Adresse
-settings-recovery-begin = Was tun…
-settings-recovery-group = Sieh dir Gruppe { $group } noch einmal an
-settings-recovery-wrong = Vergleiche alle Gruppen mit deinem Papier
-settings-stolen = Jemand anders kann als ich schreiben
-settings-stolen-means = Dieser Computer war in fremden Händen, oder jemand hat eine Kopie deines Profils.
-settings-stolen-none = Nichts beweist deinen Kontakten, dass du du bist. Sag es jedem selbst, und fang mit einem neuen Profil an.
-settings-stolen-text = Du bekommst eine neue Adresse und einen neuen Wiederherstellungscode. Kontakte und Chats bleiben. Deine Kontakte folgen dir von selbst und weisen ab, wer mit dem alten Schlüssel kommt. Tippe den Code von deinem Papier ein.
-settings-stolen-now = Den anderen aussperren
-settings-stolen-greeting = Mein alter Schlüssel ist in fremden Händen. Das ist mein neuer.
+settings-recovery-address = Deine Einladung
+settings-recovery-begin = Wiederherstellen…
+settings-recovery-group = Prüfe Gruppe { $group } des Codes
+settings-recovery-wrong = Vergleiche den ganzen Code mit deinem Wiederherstellungsblatt
+settings-stolen = Mein Schlüssel wurde gestohlen
+settings-stolen-means = Jemand hatte Zugriff auf diesen Computer oder hat eine Kopie deines Profils und könnte sich als du ausgeben.
+settings-stolen-none = Ohne Wiederherstellungscode kannst du deinen Kontakten deine Identität nicht beweisen. Warne sie selbst und erstelle ein neues Profil.
+settings-stolen-text = Schlüssel, Einladung und Wiederherstellungscode werden erneuert; Kontakte und Chats bleiben. Deine Kontakte wechseln automatisch zum neuen Schlüssel und lehnen den alten ab. Gib den Code von deinem Wiederherstellungsblatt ein.
+settings-stolen-now = Schlüssel ersetzen
+settings-stolen-greeting = Mein alter Schlüssel wurde gestohlen. Das ist mein neuer.
 settings-lost = Ich habe ein anderes Gerät verloren
 settings-lost-means = Die Kontakte, die du dort hattest, erkennen dich hier wieder.
-settings-lost-text = Tippe ein, was auf dem Papier des verlorenen Geräts steht. Füge dann deine Kontakte über ihre Einladungen hinzu, oder triff sie.
-settings-lost-address = Adresse auf dem Papier
-settings-lost-now = Mich erkennen lassen
+settings-lost-text = Gib die Daten vom Wiederherstellungsblatt des verlorenen Geräts ein. Füge dann deine Kontakte erneut hinzu, per Einladung oder in der Nähe.
+settings-lost-address = Einladung auf dem Blatt (mesh:…)
+settings-lost-now = Identität wiederherstellen
 
-settings-further = Weiter weg
+settings-further = Relays und Verbindung
 settings-relays = Relays
 settings-relays-also = Server Internet
-settings-relays-none = Sie heben deine Nachrichten auf, bis die Leute wieder da sind. Du hast noch keins.
-settings-relays-means = Sie heben deine Nachrichten auf, bis die Leute wieder da sind. { $count ->
-    [0] Gerade ist keins erreichbar.
-    [one] Gerade ist eins erreichbar.
-   *[other] Gerade sind { $count } erreichbar.
+settings-relays-none = Relays speichern Nachrichten, bis der Empfänger online ist. Du hast noch keines hinzugefügt.
+settings-relays-means = Relays speichern Nachrichten, bis der Empfänger online ist. { $count ->
+    [0] Keines ist verbunden.
+    [one] { $count } ist verbunden.
+   *[other] { $count } sind verbunden.
 }
 settings-relays-most = Mehr als vier Relays gehen nicht.
-settings-relay-address = Adresse eines Relays
-settings-relay-wrong = Schreib sie so: https://relay.example:8443
-settings-relay-plain = Auf dem Weg dorthin könnten andere mithören. Schreib https://, oder erlaube es unten.
+settings-relay-address = Relay-Adresse
+settings-relay-wrong = Gib eine Adresse ein wie https://relay.example:8443
+settings-relay-plain = Diese Adresse ist unverschlüsselt. Verwende https:// oder erlaube unten eine unverschlüsselte Verbindung.
 settings-relay-twice = Dieses Relay hast du schon
 settings-relay-add = Hinzufügen
 settings-relay-remove = { $url } entfernen
-settings-relay-key = Am Schlüssel { $key }… wiedererkannt
-settings-relay-insecure = Auf dem Weg dorthin können andere mithören
+settings-relay-key = Hinterlegter Schlüssel: { $key }…
+settings-relay-insecure = Unverschlüsselte Verbindung erlaubt
 settings-relay-open = Unverschlüsselte Verbindung erlauben
 settings-relay-open-means = Andere im Netz sehen, dass du dieses Relay nutzt, aber nicht, was du schreibst.
 settings-relay-adopted = { $how }. Kam mit einer Einladung.
-settings-relay-up = Erreichbar
-settings-relay-connecting = Wird gesucht
+settings-relay-up = Verbunden
+settings-relay-connecting = Wird verbunden…
 settings-relay-safety = Es hat kein gültiges Zertifikat, deshalb wird es nicht benutzt, solange der Schutz an ist
-settings-relay-no-tor = Nur über Tor erreichbar, das gerade nicht geht
-settings-relay-not-dialled = Nur über Tor erreichbar, das benutzt wird, wenn der Schutz an ist, oder für Relays, die du selbst hinzugefügt hast
-settings-relay-refused = Dort läuft gerade kein Relay
+settings-relay-no-tor = Nur über Tor erreichbar, und Tor ist nicht verbunden
+settings-relay-not-dialled = Nur über Tor erreichbar. Schalte den Schutz ein oder füge dieses Relay selbst hinzu
+settings-relay-refused = Verbindung abgelehnt: Unter dieser Adresse läuft kein Relay
 settings-relay-silent = Keine Antwort
-settings-relay-no-way = Von diesem Netz aus führt kein Weg dorthin
-settings-relay-no-address = Diese Adresse kennt niemand. Schau, ob sie richtig geschrieben ist.
+settings-relay-no-way = Aus diesem Netzwerk nicht erreichbar
+settings-relay-no-address = Adresse nicht gefunden. Prüfe die Schreibweise.
 settings-relay-unreachable = Nicht erreichbar
-settings-relay-other-key = Es hat einen anderen Schlüssel als bisher. Frag, wer es betreibt, bevor du ihm vertraust.
-settings-relay-no-relay = Was dort antwortet, ist kein Relay
-settings-relay-not-private = Andere könnten auf dem Weg mithören, deshalb wird es nicht benutzt
-settings-relay-clock = Die Uhr dieses Computers geht falsch, deshalb lässt sich sein Zertifikat nicht beurteilen. Stell sie richtig.
-settings-relay-expired = Sein Zertifikat ist abgelaufen. Schau, ob die Uhr dieses Computers stimmt; wenn ja, bitte den, der es betreibt, es zu erneuern.
-settings-relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den, der es betreibt, ob dessen Uhr stimmt.
+settings-relay-other-key = Der Schlüssel des Relays hat sich geändert. Frag beim Betreiber nach, bevor du ihm vertraust.
+settings-relay-no-relay = Der Server unter dieser Adresse ist kein Relay
+settings-relay-not-private = Nicht verwendet, weil die Verbindung nicht sicher ist
+settings-relay-clock = Das Zertifikat lässt sich nicht prüfen, weil die Systemuhr falsch geht. Stelle Datum und Uhrzeit richtig ein.
+settings-relay-expired = Das Zertifikat ist abgelaufen. Wenn die Systemuhr stimmt, bitte den Betreiber, es zu erneuern.
+settings-relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den Betreiber, ob dessen Uhr stimmt.
 settings-relay-other-name = Sein Zertifikat ist für einen anderen Namen. Schreib die Adresse genau so, wie du sie bekommen hast.
-settings-relay-unknown-issuer = Für sein Zertifikat steht niemand ein, dem dieser Computer vertraut. Bitte den, der es betreibt, um ein anderes oder um die Onion-Adresse.
-settings-relay-no-tls = Es verschlüsselt den Weg nicht, andere könnten also mithören. Schau, ob die Adresse stimmt, oder frag nach der Onion-Adresse.
-settings-relay-other-tls = Seine Verschlüsselung ist zu alt. Bitte den, der es betreibt, sie zu aktualisieren.
-settings-relay-in-the-clear = Mit http:// könnten andere auf dem Weg mithören, deshalb wird es nicht benutzt. Schreib https://, wenn es ein Zertifikat hat.
+settings-relay-unknown-issuer = Das Zertifikat stammt von keiner vertrauenswürdigen Stelle. Bitte den Betreiber um ein vertrauenswürdiges Zertifikat oder eine Onion-Adresse.
+settings-relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse.
+settings-relay-other-tls = Die TLS-Version ist zu alt. Bitte den Betreiber um ein Update.
+settings-relay-in-the-clear = Nicht verwendet, weil http:// unverschlüsselt ist. Verwende https://, wenn das Relay ein Zertifikat hat.
 settings-relay-no-authorities = Dieser Computer vertraut gar keinen Zertifikaten. Installier sie, oft als Paket ca-certificates.
-settings-relay-full = Es nimmt niemanden mehr auf. Nimm ein anderes Relay oder frag, wer es betreibt
-settings-ways = Wo Verbindungen entlanggehen
-settings-way-onion = Durch Tor, auf beiden Seiten verborgen
-settings-way-tor = Durch Tor
-settings-way-network = In diesem Wi-Fi
-settings-way-direct = Über das offene Internet, wo andere sehen, wo du bist
-settings-way-other = Auf einem anderen Weg
+settings-relay-full = Dieses Relay ist voll. Verwende ein anderes oder wende dich an den Betreiber
+settings-ways = Verbindungen
+settings-way-onion = Über Tor, beide IP-Adressen verborgen
+settings-way-tor = Über Tor
+settings-way-network = Im lokalen Netzwerk
+settings-way-direct = Direkt über das Internet, IP-Adresse sichtbar
+settings-way-other = Andere Route
 settings-way-down = Nicht verbunden. { $way }
-settings-other-ways = Andere Wege durch Tor nehmen
-settings-tor-off = Wird gerade nicht gebraucht
-settings-tor-starting = Wird vorbereitet · { $percent } %
-settings-tor-private = Geht, von torTalk gestartet
-settings-tor-running = Geht, unter { $at }
+settings-other-ways = Neue Tor-Kanäle verwenden
+settings-tor-off = Nicht in Verwendung
+settings-tor-starting = Wird verbunden · { $percent } %
+settings-tor-private = Verbunden, von torTalk gestartet
+settings-tor-running = Verbunden, über Tor unter { $at }
 settings-tor-fails = Nicht verbunden
-settings-service = Ohne Relay
+settings-service = Verbindungen ohne Relay
 settings-service-up = Kontakte erreichen dich durch Tor.
 settings-service-soon = Kontakte erreichen dich bald durch Tor.
-settings-service-relays = Kontakte erreichen dich nur über Relays: Mehr lässt dieses Tor nicht zu.
-settings-last-error = Was zuletzt schiefging
-settings-networks = Netze
-settings-networks-means = Solange der Schutz an ist, finden dich Leute im selben Wi-Fi und du sie nur dort, wo du ihm vertraust.
+settings-service-relays = Kontakte erreichen dich nur über Relays: Diese Tor-Instanz erlaubt torTalk keinen Onion-Dienst.
+settings-last-error = Letzter Fehler
+settings-networks = Vertrauenswürdige Netzwerke
+settings-networks-means = Solange der Schutz an ist, findet ihr euch in der Nähe nur in Netzwerken, denen du vertraust.
 settings-trust = { $name } vertrauen
 settings-bridges = Brücken
-settings-bridges-means = Wege in Tor hinein für Netze, die es sperren. Hol dir welche bei { $page } und füg sie hier ein.
-settings-bridge-wrong = Darin ist keine Brücke. Eine enthält eine Adresse wie 192.0.2.7:443
+settings-bridges-means = Brücken verbinden dich mit Tor, wenn ein Netzwerk es sperrt. Hol dir Brücken bei { $page } und füge sie hier ein.
+settings-bridge-wrong = Keine Brücke gefunden. Eine Brückenzeile enthält eine Adresse wie 192.0.2.7:443
 
 settings-advanced = Erweitert
-settings-more-means = Port, Netze, Adressen von Leuten
+settings-more-means = Port, Netzwerkschnittstellen, feste IP-Adressen
 settings-port = Port
-settings-port-any = Irgendein freier
+settings-port-any = Automatisch
 settings-port-means = torTalk lauscht auf Port { $port }.
 settings-port-none = torTalk lauscht auf keinem Port.
 settings-port-wrong = Ein Port ist eine Zahl von 1024 bis 65535
-settings-interfaces = Jedes passende Netz benutzen
-settings-interfaces-on = Alle Netze außer Tunneln und virtuellen Netzen werden genutzt.
-settings-interfaces-off = Nur die unten gewählten Netze werden genutzt.
-settings-interface-gone = Gerade nicht da
-settings-peers = Leute mit fester Adresse
-settings-peers-means = Für ein Netz, in dem sich die Leute nicht von selbst finden.
+settings-interfaces = Netzwerkschnittstellen automatisch wählen
+settings-interfaces-on = Alle Schnittstellen außer Tunneln und virtuellen werden verwendet.
+settings-interfaces-off = Nur die unten gewählten Schnittstellen werden verwendet.
+settings-interface-gone = Derzeit nicht verfügbar
+settings-peers = Per IP-Adresse verbinden
+settings-peers-means = Für Netzwerke, in denen die automatische Erkennung nicht funktioniert.
 settings-peer-address = Adresse und Port
-settings-peer-wrong = Schreib sie so: 192.168.1.7:45454
+settings-peer-wrong = Gib eine Adresse ein wie 192.168.1.7:45454
 settings-peer-add = Hinzufügen
 settings-peer-remove = { $address } entfernen
-settings-hello = Fremde wissen lassen, dass ihr Hallo ankam
-settings-hello-on = Fremde sehen, dass ihre Anfrage ankam.
-settings-hello-off = Fremde erhalten keine Bestätigung, bis du annimmst.
+settings-hello = Zustellbestätigungen für Kontaktanfragen
+settings-hello-on = Absender sehen, dass ihre Anfrage angekommen ist.
+settings-hello-off = Absender erhalten keine Bestätigung, bis du annimmst.
 
 settings-about = Über torTalk
-settings-folder = Wo deine Chats liegen
-settings-folder-show = Zeigen
+settings-folder = Profilordner
+settings-folder-show = Öffnen
 settings-version = Version { $version }
-settings-credits = Was andere gemacht haben
-settings-credits-own = torTalk ist frei, unter dieser oder jener Lizenz, wie du magst
-settings-credits-others = Schriften und Bilder
-settings-credits-parts = Teile, die andere geschrieben haben
+settings-credits = Lizenzen
+settings-credits-own = torTalk ist freie Software, wahlweise unter einer dieser Lizenzen
+settings-credits-others = Schriften und Symbole
+settings-credits-parts = Bibliotheken von Dritten
 
-settings-network = Warum sehe ich niemanden?
-settings-network-looking = Schaut sich um
-settings-network-again = Noch einmal schauen
-settings-network-add = Jemanden mit Einladung hinzufügen
-settings-network-looked = Was gerade geprüft wurde
+settings-network = Netzwerkdiagnose
+settings-network-looking = Wird geprüft…
+settings-network-again = Erneut prüfen
+settings-network-add = Kontakt per Einladung hinzufügen
+settings-network-looked = Ergebnisse der letzten Prüfung
 settings-network-people = { $count ->
-    [one] Du siehst eine Person
-   *[other] Du siehst { $count } Leute
+    [one] Mit { $count } Person verbunden
+   *[other] Mit { $count } Personen verbunden
 }
-settings-network-fine = Auf diesem Computer und in seinem Netz ist nichts im Weg.
-settings-network-nobody = Sonst ist niemand hier
-settings-network-alone = Nichts ist im Weg. Wer torTalk in diesem Wi-Fi öffnet, erscheint von selbst.
-settings-network-now = Jetzt gerade
-settings-network-friends = Kontakte, die hier sind
+settings-network-fine = Auf diesem Computer und in seinem Netzwerk wurden keine Probleme gefunden.
+settings-network-nobody = Niemand in der Nähe gefunden
+settings-network-alone = Keine Probleme gefunden. Wer torTalk in diesem Netzwerk öffnet, erscheint automatisch.
+settings-network-now = Aktueller Status
+settings-network-friends = Verbundene Kontakte
 settings-network-no-friend = Im Moment niemand
 settings-network-strangers = { $count ->
-    [0] Sonst ist niemand hier
-    [one] Noch eine Person ist hier
-   *[other] Noch { $count } Leute sind hier
+    [0] Keine weiteren Personen in der Nähe
+    [one] { $count } weitere Person in der Nähe
+   *[other] { $count } weitere Personen in der Nähe
 }
-settings-network-relays = { $up } von { $all } erreichbar
+settings-network-relays = { $up } von { $all } verbunden
 settings-network-carried = { $count ->
     [0] Du hast nichts für andere dabei
     [one] Du hast eine Nachricht für andere dabei

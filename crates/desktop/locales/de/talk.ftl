@@ -1,50 +1,50 @@
 # model-translated
 
-talk-here = Gerade hier
+talk-here = Verbunden
 talk-away-friends = Nicht da · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
-talk-away-relay = Nicht da · Relay hebt Nachrichten auf
+talk-away-relay = Nicht da · Nachrichten gehen an das Relay
 talk-away-relay-untried = Nicht da · torTalk versucht es über ihr Relay
 talk-away-relay-failed = Nicht da · ihr Relay ist nicht nutzbar
 talk-relay-plain = Das Relay von { $name } ({ $address }) ist unverschlüsselt und wird nicht genutzt. Nachrichten kommen nur direkt oder über einen Kontakt an.
 talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
 talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter; Nachrichten kommen auch an, wenn ihr im selben Netz seid.
-talk-not-accepted = Hat noch nicht angenommen
-talk-moved = Hat einen neuen Schlüssel: Vergleicht die Zahlen
+talk-not-accepted = Kontaktanfrage ausstehend
+talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
 talk-blocked = Blockiert · hier kommt nichts an
-talk-verified = Du hast geprüft, dass das { $name } ist
+talk-verified = { $name } ist überprüft
 talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
 talk-asked-again = { $count ->
     [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das tut ein neues oder wiederhergestelltes Gerät. Gibt es keines, dann frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
    *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das tut ein neues oder wiederhergestelltes Gerät. Gibt es keines, dann frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
 }
 talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
-talk-given-up = { $name } hat den eigenen Schlüssel aufgegeben. Wer damit schreibt, ist jemand anderes.
+talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.
 
 talk-safety-off = Schutz ist aus · Relays sehen deine IP-Adresse
 talk-safety-idle = Schutz ist aus
-talk-safety-starting = Schutz ist an · nichts geht raus, bis Tor bereit ist
-talk-safety-on = Schutz ist an · Relays sehen nicht, wo du bist
+talk-safety-starting = Schutz ist an · Senden pausiert, bis Tor bereit ist
+talk-safety-on = Schutz ist an · IP-Adresse vor Relays verborgen
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · nichts wird gesendet
-talk-away-no-tor = Nicht da · nichts geht raus, bis Tor geht
+talk-away-no-tor = Nicht da · Nachrichten warten, bis Tor verbunden ist
 talk-safety-turning-on = Schutz ist noch nicht an
 talk-safety-turning-off = Schutz wird ausgeschaltet
 
 talk-search = In diesem Chat suchen
-talk-search-above = Treffer darüber
-talk-search-below = Treffer darunter
+talk-search-above = Vorheriger Treffer
+talk-search-below = Nächster Treffer
 talk-search-close = Suche beenden
 talk-hits = { $at } von { $count }
-talk-no-hits = Nichts gefunden
+talk-no-hits = Keine Ergebnisse
 
-talk-is-it = Ist das wirklich { $name }?
+talk-is-it = { $name } überprüfen
 talk-rename = Umbenennen
 talk-mute = Stummschalten
-talk-unmute = Ton wieder an
+talk-unmute = Stummschaltung aufheben
 talk-block = Blockieren
-talk-unblock = Freigeben
+talk-unblock = Nicht mehr blockieren
 talk-remove = Aus Kontakten entfernen…
 
 talk-new = Neu
@@ -52,14 +52,14 @@ talk-missing = { $count ->
     [one] { $count } Nachricht vor dieser ist noch nicht da
    *[other] { $count } Nachrichten vor dieser sind noch nicht da
 }
-talk-late = Geschrieben { $written }, angekommen { $came }
+talk-late = Gesendet { $written }, empfangen { $came }
 talk-newer-version = Diese Nachricht braucht ein neueres torTalk
-talk-asked-them = Du hast { $name } gefragt, ob ihr Kontakte sein wollt
-talk-asked-me = { $name } hat gefragt, ob ihr Kontakte sein wollt
+talk-asked-them = Du hast { $name } eine Kontaktanfrage gesendet
+talk-asked-me = { $name } hat dir eine Kontaktanfrage gesendet
 talk-you = Du
 talk-said = { $name }: { $text }, { $time }
-talk-nothing = Schreib { $name } das erste Wort
-talk-nothing-accepted = { $name } hat noch nicht angenommen. Was du schreibst, geht danach sofort los.
+talk-nothing = Noch keine Nachrichten mit { $name }
+talk-nothing-accepted = { $name } hat deine Anfrage noch nicht angenommen. Deine Nachrichten werden danach gesendet.
 
 talk-down = { $count ->
     [0] Zur neuesten Nachricht
@@ -71,7 +71,7 @@ talk-up = { $count ->
    *[other] { $count } neue Nachrichten weiter oben
 }
 
-talk-write-to = An { $name } schreiben
+talk-write-to = Nachricht an { $name }
 talk-send = Senden
 talk-emoji = Emoji
 talk-emoji-search = Emoji suchen (auf Englisch)
@@ -99,7 +99,7 @@ talk-with-others = { $count ->
 }
 talk-with-people = { $count ->
     [one] Mit jemandem unterwegs
-   *[other] Mit { $count } Leuten unterwegs
+   *[other] Mit { $count } Personenn unterwegs
 }
 talk-at-relay = Beim Relay
 talk-on-device = Auf dem Gerät von { $name }
@@ -109,7 +109,7 @@ talk-stopped = Gestoppt
 talk-not-sent = Nicht gesendet
 talk-not-sent-long = Zu lang zum Senden
 
-talk-where = Wo ist meine Nachricht?
+talk-where = Zustelldetails
 talk-step-wrote = Du hast sie geschrieben
 talk-step-took = { $name } hat sie mitgenommen
 talk-step-somebody = Jemand in der Nähe hat sie mitgenommen
@@ -130,33 +130,33 @@ talk-next-confirm = Das Gerät von { $name } hat sie noch nicht bestätigt
 talk-next-relay = { $name } hat sie noch nicht abgeholt
 talk-next-read = Ob { $name } sie gelesen hat, ist noch nicht bekannt
 
-talk-stop = Nicht weiter senden
-talk-stop-late = Wer sie schon hat, bringt sie vielleicht trotzdem.
+talk-stop = Senden abbrechen
+talk-stop-late = Bereits übergebene Kopien können noch ankommen.
 talk-again = Noch einmal senden
 talk-shorten = Kürzen und noch einmal senden
 talk-forget = Löschen
 
 talk-copy = Kopieren
-talk-copy-marked = Markiertes kopieren
-talk-where-short = Wo ist sie?
+talk-copy-marked = Auswahl kopieren
+talk-where-short = Zustelldetails
 
-talk-link = Diese Seite öffnen?
-talk-link-host = Sie führt zu { $host }
-talk-link-open-net = Dein Browser öffnet sie über das Internet. torTalk kann dort nichts für dich verbergen.
+talk-link = Diesen Link öffnen?
+talk-link-host = Er führt zu { $host }
+talk-link-open-net = Dein Browser öffnet ihn über das Internet, ohne den Schutz von torTalk.
 talk-link-doubt = Manche Buchstaben in diesem Namen sehen anderen ähnlich. Schau genau hin.
 talk-link-open = Im Browser öffnen
-talk-link-copy = Adresse kopieren
+talk-link-copy = Link kopieren
 
 talk-choose = Wähl einen Chat
 talk-choose-hint = Oder sag jemandem in der Nähe Hallo.
-talk-choose-alone = Wähle eine Unterhaltung aus der Liste.
-talk-empty = Noch niemand da
+talk-choose-alone = Deine Chats stehen in der Seitenleiste.
+talk-empty = Noch keine Kontakte
 talk-empty-hint =
-    Leute mit torTalk in diesem Wi-Fi erscheinen von selbst.
-    Für alle anderen gibt es eine Einladung.
-talk-add = Jemanden hinzufügen
-talk-why-nobody = Warum sehe ich niemanden?
-talk-empty-nearby = Es sind Leute in der Nähe
+    Personen mit torTalk in diesem Netzwerk erscheinen automatisch.
+    Alle anderen fügst du per Einladung hinzu.
+talk-add = Kontakt hinzufügen
+talk-why-nobody = Netzwerkdiagnose
+talk-empty-nearby = Es sind Personen in der Nähe
 talk-empty-nearby-hint = Wähle jemanden aus der Liste und sag Hallo.
 talk-empty-request = Du hast eine Kontaktanfrage
 talk-empty-request-hint = Öffne sie oben in der Liste.

@@ -1,13 +1,13 @@
 doctor-node-silent =
     torTalk no responde
-    Mira si este equipo o su disco están ocupados.
+    Comprueba si este equipo o su disco están ocupados.
 doctor-node-fails =
-    torTalk no dice cómo está
+    No se pudo obtener el estado de torTalk
     { $error }
 doctor-node-runs = torTalk está en marcha
 doctor-node-older =
-    Para esta ventana funciona un torTalk más antiguo, así que no se ha mirado todo
-    Ciérralo y vuelve a abrir este.
+    Hay una versión anterior de torTalk en segundo plano, así que se omitieron algunas comprobaciones
+    Ciérrala y reinicia esta aplicación.
 doctor-copies = { side-elsewhere }
 doctor-copies-before = { side-elsewhere-before }
 doctor-store-works = Los mensajes nuevos se pueden guardar
@@ -18,31 +18,31 @@ doctor-messages-readable = torTalk puede abrir tus mensajes
 doctor-messages-fail =
     torTalk no puede abrir tus mensajes
     { $error }
-doctor-folder-closed = Solo tú puedes ver la carpeta de tus chats
+doctor-folder-closed = Solo tú tienes acceso a la carpeta de tu perfil
 doctor-folder-open =
-    Otras personas en este equipo pueden ver la carpeta de tus chats
-    Ciérrala para ellas: chmod 700 '{ $dir }'
+    Otros usuarios de este equipo tienen acceso a la carpeta de tu perfil
+    Para restringirlo, ejecuta: chmod 700 '{ $dir }'
 doctor-disk-full =
     En este disco solo quedan { $free_mib } MB libres
     Libera algo de espacio.
 doctor-disk-free = En este disco hay { $free_mib } MB libres
 doctor-disk-unknown = No se sabe cuánto espacio libre hay en este disco
 doctor-clock-long-ago =
-    El reloj dice { $time }, y eso fue hace mucho
-    Ponlo en hora.
+    El reloj del sistema marca { $time }, y eso fue hace mucho
+    Corrige la fecha y la hora.
 doctor-clock-behind-stored =
     El reloj va { $off_ms } por detrás de lo que se guardó aquí
-    Mira si está en hora.
+    Comprueba si está en hora.
 doctor-clock-certificate =
-    El reloj dice { $time }, y según eso el certificado de { $url } no es válido
-    Ponlo en hora.
-doctor-clock-right = El reloj dice { $time }
+    El reloj del sistema marca { $time }, y según eso el certificado de { $url } no es válido
+    Corrige la fecha y la hora.
+doctor-clock-right = El reloj del sistema marca { $time }
 doctor-clock-behind =
     El reloj va { $off_ms } por detrás de otros { $count }
-    Ponlo en hora.
+    Corrige la fecha y la hora.
 doctor-clock-ahead =
     El reloj va { $off_ms } por delante de otros { $count }
-    Ponlo en hora.
+    Corrige la fecha y la hora.
 doctor-clock-behind-one =
     El reloj va { $off_ms } por detrás del de { $whose }
     Pon en hora el que esté mal.
@@ -55,7 +55,7 @@ doctor-clock-of-ahead =
 doctor-clock-of-behind =
     El reloj de { $whose } va { $off_ms } atrasado
     Avisa, o mira si el tuyo está en hora.
-doctor-port-open = torTalk espera a los demás en el puerto { $port }
+doctor-port-open = torTalk escucha en el puerto { $port }
 doctor-port-free = El puerto { $port } está libre
 doctor-port-in-use = El puerto { $port } está ocupado, así que torTalk usa otro
 doctor-port-taken =
@@ -65,12 +65,12 @@ doctor-port-unusable =
     torTalk no puede usar el puerto { $port }
     Elige otro en los ajustes.
 doctor-interfaces-unknown =
-    No se pueden ver las redes de este equipo
+    No se pudieron listar las interfaces de red
     { $error }
 doctor-interface-missing =
-    La red { $name } no está
+    La interfaz de red { $name } no está disponible
     Conéctala o elige otra en los ajustes.
-doctor-interfaces-used = Redes en uso: { $names }
+doctor-interfaces-used = Interfaces de red en uso: { $names }
 doctor-interfaces-none =
     Este equipo no está en ninguna red
     Conéctalo a una.
@@ -79,54 +79,54 @@ doctor-interfaces-virtual =
     Conéctalo a otra, o elige esa en los ajustes.
 doctor-firewall-lets = Las conexiones de este equipo consigo mismo funcionan
 doctor-firewall-on =
-    { $name } en este equipo solo deja entrar lo que se le ha permitido
-    Para que otros lleguen, ejecuta: { $command }
+    El cortafuegos { $name } está activo y puede bloquear conexiones entrantes
+    Para permitir torTalk, ejecuta: { $command }
 doctor-firewall-blocks =
     El cortafuegos de este equipo bloquea el puerto { $port }
-    Deja entrar el puerto TCP { $port }.
+    Permite conexiones entrantes en el puerto TCP { $port }.
 doctor-firewall-keeps-in =
-    El cortafuegos de este equipo no deja salir nada hacia { $address }
-    Deja salir TCP.
-doctor-hidden = Has elegido que nadie pueda verte
-doctor-discovery-off = No se busca a nadie: solo se prueban las direcciones de los ajustes
-doctor-multicast-works = Nada en este equipo impide que la gente se encuentre
+    El cortafuegos de este equipo bloquea las conexiones salientes a { $address }
+    Permite las conexiones TCP salientes.
+doctor-hidden = Tu visibilidad está en «Nadie»
+doctor-discovery-off = La detección está desactivada: torTalk solo se conecta a las direcciones de los ajustes
+doctor-multicast-works = Nada en este equipo bloquea la detección
 doctor-multicast-blocked =
-    El cortafuegos de este equipo impide que la gente se encuentre
-    Deja entrar y salir el puerto UDP { $port }.
+    El cortafuegos de este equipo bloquea la detección de personas cercanas
+    Permite el tráfico entrante y saliente en el puerto UDP { $port }.
 doctor-multicast-unsent =
-    En { $interface } la gente no se encuentra sola
-    Añádela con una invitación o escribe sus direcciones en los ajustes.
+    La detección automática no funciona en { $interface }
+    Añade contactos por invitación o introduce sus direcciones IP en los ajustes.
 doctor-multicast-unheard =
-    Otro programa impide que la gente se encuentre
-    Mira cuál usa el puerto UDP { $port }.
+    Otra aplicación bloquea la detección de personas cercanas
+    Comprueba cuál usa el puerto UDP { $port }.
 doctor-multicast-lost =
-    { $address } está conectado, pero aquí la gente no se encuentra sola
-    O lo impide esta red, o se ocultan. Escribe direcciones de personas en los ajustes.
-doctor-neighbour-refuses = Se ha oído a { $address }, pero no responde en el puerto { $port }
+    { $address } está conectado, pero la detección automática no encuentra a nadie
+    O esta red la bloquea, o los demás están ocultos. Introduce sus direcciones IP en los ajustes.
+doctor-neighbour-refuses = Se detectó { $address }, pero no acepta conexiones en el puerto { $port }
 doctor-neighbour-blocked =
-    { $address } responde, pero no en el puerto { $port }: lo impide un cortafuegos, allí o aquí
-    Deja entrar allí el puerto TCP { $port } y salir TCP aquí.
+    { $address } responde, pero un cortafuegos de ese dispositivo o de este bloquea el puerto { $port }
+    Permite allí el puerto TCP { $port } entrante y aquí el TCP saliente.
 doctor-neighbours-silent =
-    Se oye a { $addresses }, pero no se llega; a otros sí
-    Quizá un cortafuegos allí lo bloquea todo.
+    Detectados pero inaccesibles: { $addresses }. Otros dispositivos sí son accesibles
+    Puede que su cortafuegos bloquee todas las conexiones.
 doctor-neighbours-apart =
-    Esta red mantiene separados los dispositivos, o sus cortafuegos lo bloquean todo
-    Se oye a { $addresses }, pero no se llega. Usa otra red, por ejemplo la de un teléfono, o un relé.
+    Esta red aísla los dispositivos entre sí, o sus cortafuegos bloquean todas las conexiones
+    Detectados pero inaccesibles: { $addresses }. Usa otra red, como el punto de acceso de un teléfono, o un relé.
 doctor-neighbours-none =
-    No se oye a nadie: no hay nadie, o esta red impide que la gente se encuentre
-    Puedes escribir la dirección de alguien en los ajustes.
-doctor-neighbours-here = Se oye a: { $heard } · conectados: { $linked }
-doctor-relays-unknown = No se sabe cómo están tus relés
-doctor-safety-on = La seguridad está activada: no se llega a lo que no está en esta red Wi-Fi
+    No se encontraron dispositivos: no hay nadie cerca o esta red bloquea la detección
+    Puedes introducir la dirección IP de un dispositivo en los ajustes.
+doctor-neighbours-here = Detectados: { $heard } · conectados: { $linked }
+doctor-relays-unknown = Se desconoce el estado de tus relés
+doctor-safety-on = La seguridad está activada: no hay acceso a nada fuera de la red local
 doctor-tor-clock-ahead =
-    El reloj va { $off_ms } adelantado, y Tor lo necesita en hora
-    Ponlo en hora.
+    El reloj va { $off_ms } adelantado, y Tor necesita la hora correcta
+    Corrige la fecha y la hora.
 doctor-tor-clock-behind =
-    El reloj va { $off_ms } atrasado, y Tor lo necesita en hora
-    Ponlo en hora.
+    El reloj va { $off_ms } atrasado, y Tor necesita la hora correcta
+    Corrige la fecha y la hora.
 doctor-tor-clock =
-    El reloj va mal, y Tor lo necesita en hora
-    Ponlo en hora.
+    El reloj va mal, y Tor necesita la hora correcta
+    Corrige la fecha y la hora.
 doctor-tor-no-network =
     Tor no encuentra ninguna red
     Conecta este equipo a una.
@@ -140,29 +140,29 @@ doctor-tor-transport-unknown =
     Falta un programa que tus puentes necesitan
     Instala el de { $name }.
 doctor-tor-missing-here =
-    Tor no está en este equipo
+    Tor no está instalado
     Consíguelo aquí: { $page }
 doctor-tor-other-program =
-    Hay otro programa donde debería estar Tor, en { $socks }
+    El programa que escucha en { $socks } no es Tor
     Ciérralo e inicia Tor.
 doctor-tor-silent =
     Tor no responde en { $socks }
     Inícialo.
 doctor-tor-unproved =
-    Aún no se ha llegado a nada por el Tor de { $socks }, y no dice si funciona
-    Añade un relé, o deja que torTalk use el puerto de control de Tor.
+    Aún no se ha logrado ninguna conexión por Tor en { $socks }, y Tor no informa de su estado
+    Añade un relé o da a torTalk acceso al puerto de control de Tor.
 doctor-tor-fails =
     Tor no avanza
     { $error }
 doctor-tor-folder =
-    Otro programa usa el Tor de este torTalk
+    Otro programa usa la instancia de Tor de este perfil
     Ciérralo.
 doctor-tor-settings =
-    Tor no se puede usar como dicen los ajustes
+    No se puede usar Tor con los ajustes actuales
     { $error }
 doctor-tor-unknown = Tor no funciona
-doctor-tor-works = Tor funciona
-doctor-tor-starting = Tor se está preparando: { $percent } %
+doctor-tor-works = Tor está conectado
+doctor-tor-starting = Conectando a Tor: { $percent } %
 doctor-network-not-trusted =
     La seguridad está activada, así que no se busca a nadie en { $interface }
     Confía en esta red si es tuya o de amigos.
@@ -170,7 +170,7 @@ doctor-local-relay =
     { $url } está en alguna red local, adonde Tor no llega
     Confía en la red en la que está, o usa un relé de internet.
 doctor-tor-missing =
-    Tor no está en este equipo
+    Tor no está instalado
     Instálalo: { $command }
 doctor-setting-unusable =
     No se puede usar un ajuste

@@ -1,48 +1,48 @@
 # model-translated
 
-talk-here = Está aquí
-talk-away-friends = No está · los mensajes esperan a esta persona o a un contacto común
-talk-away-relay = No está · el relé guarda tus mensajes
-talk-away-relay-untried = No está · torTalk probará su relé
-talk-away-relay-failed = No está · su relé no se puede usar
+talk-here = Conectado
+talk-away-friends = Ausente · los mensajes esperan a esta persona o a un contacto común
+talk-away-relay = Ausente · los mensajes van a su relé
+talk-away-relay-untried = Ausente · torTalk probará su relé
+talk-away-relay-failed = Ausente · su relé no se puede usar
 talk-relay-plain = El relé de { $name } ({ $address }) no está cifrado, así que no se usa. Los mensajes solo llegan directamente o por un contacto.
 talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
 talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo; los mensajes también llegan si estáis en la misma red.
-talk-not-accepted = Aún no ha aceptado
-talk-moved = Tiene una clave nueva: comparen los números
+talk-not-accepted = Solicitud de contacto pendiente
+talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
 talk-blocked = Contacto bloqueado · no te llega nada suyo
-talk-verified = Has comprobado que es { $name }
+talk-verified = Has verificado a { $name }
 talk-other-name = Ya hay { $wanted } en tu lista, así que aquí pone { $name }
 talk-asked-again = { $count ->
     [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Lo hace un dispositivo nuevo o restaurado. Si no tiene ninguno, pregúntale en persona: alguien podría tener su clave.
    *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Lo hace un dispositivo nuevo o restaurado. Si no tiene ninguno, pregúntale en persona: alguien podría tener su clave.
 }
 talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenaría este disco. Si lo bloqueas, termina.
-talk-given-up = { $name } ha renunciado a su clave. Quien escriba con ella es otra persona.
+talk-given-up = { $name } ha revocado su clave. Quien la siga usando es otra persona.
 
 talk-safety-off = Seguridad apagada · los relés ven tu dirección IP
 talk-safety-idle = Seguridad apagada
-talk-safety-starting = Seguridad activada · no sale nada hasta que Tor esté listo
-talk-safety-on = Seguridad activada · los relés no ven dónde estás
+talk-safety-starting = Seguridad activada · envío en pausa hasta que Tor esté listo
+talk-safety-on = Seguridad activada · dirección IP oculta a los relés
 talk-safety-local = Tor no está conectado · solo red local
 talk-safety-failed = Tor no está conectado · no se envía nada
-talk-away-no-tor = No está · no sale nada hasta que Tor funcione
+talk-away-no-tor = Ausente · los mensajes esperan a que Tor se conecte
 talk-safety-turning-on = La seguridad aún no está activada
 talk-safety-turning-off = La seguridad se está desactivando
 
 talk-search = Buscar en este chat
-talk-search-above = El de arriba
-talk-search-below = El de abajo
-talk-search-close = Dejar de buscar
+talk-search-above = Resultado anterior
+talk-search-below = Resultado siguiente
+talk-search-close = Cerrar búsqueda
 talk-hits = { $at } de { $count }
-talk-no-hits = No se ha encontrado nada
+talk-no-hits = Sin resultados
 
-talk-is-it = ¿Es de verdad { $name }?
+talk-is-it = Verificar a { $name }
 talk-rename = Cambiar nombre
 talk-mute = Silenciar
-talk-unmute = Volver a sonar
+talk-unmute = Dejar de silenciar
 talk-block = Bloquear
 talk-unblock = Desbloquear
 talk-remove = Quitar de los contactos…
@@ -52,14 +52,14 @@ talk-missing = { $count ->
     [one] Falta por llegar { $count } mensaje anterior a este
    *[other] Faltan por llegar { $count } mensajes anteriores a este
 }
-talk-late = Escrito: { $written }; llegó: { $came }
+talk-late = Enviado: { $written }; recibido: { $came }
 talk-newer-version = Este mensaje necesita un torTalk más nuevo
-talk-asked-them = Has pedido a { $name } que sea tu contacto
-talk-asked-me = { $name } te ha pedido ser tu contacto
+talk-asked-them = Enviaste una solicitud de contacto a { $name }
+talk-asked-me = { $name } te envió una solicitud de contacto
 talk-you = Tú
 talk-said = { $name }: { $text }, { $time }
-talk-nothing = Escribe la primera palabra a { $name }
-talk-nothing-accepted = { $name } aún no ha aceptado. Lo que escribas saldrá en cuanto acepte.
+talk-nothing = Aún no hay mensajes con { $name }
+talk-nothing-accepted = { $name } aún no ha aceptado tu solicitud. Tus mensajes se enviarán cuando lo haga.
 
 talk-down = { $count ->
     [0] Ir al mensaje más nuevo
@@ -71,7 +71,7 @@ talk-up = { $count ->
    *[other] { $count } mensajes nuevos arriba
 }
 
-talk-write-to = Escribir a { $name }
+talk-write-to = Mensaje para { $name }
 talk-send = Enviar
 talk-emoji = Emoji
 talk-emoji-search = Buscar emoji (en inglés)
@@ -87,8 +87,8 @@ talk-emoji-objects = Objetos
 talk-emoji-symbols = Símbolos
 talk-emoji-flags = Banderas
 talk-too-long = { $count ->
-    [one] Sobra { $count } letra
-   *[other] Sobran { $count } letras
+    [one] Sobra { $count } carácter
+   *[other] Sobran { $count } caracteres
 }
 
 talk-waiting = Esperando a { $name }
@@ -109,7 +109,7 @@ talk-stopped = Detenido
 talk-not-sent = No enviado
 talk-not-sent-long = Demasiado largo para enviarlo
 
-talk-where = ¿Dónde está mi mensaje?
+talk-where = Detalles de entrega
 talk-step-wrote = Lo escribiste
 talk-step-took = { $name } se lo llevó
 talk-step-somebody = Alguien cercano se lo llevó
@@ -130,32 +130,32 @@ talk-next-confirm = El dispositivo de { $name } aún no lo ha confirmado
 talk-next-relay = { $name } aún no lo ha recogido
 talk-next-read = Aún no se sabe si { $name } lo ha leído
 
-talk-stop = Dejar de enviarlo
-talk-stop-late = Quien ya lo tenga aún puede llevarlo.
-talk-again = Enviarlo otra vez
-talk-shorten = Acortarlo y enviarlo otra vez
-talk-forget = Borrarlo
+talk-stop = Cancelar envío
+talk-stop-late = Las copias que ya salieron aún pueden llegar.
+talk-again = Enviar de nuevo
+talk-shorten = Acortar y enviar de nuevo
+talk-forget = Eliminar
 
 talk-copy = Copiar
-talk-copy-marked = Copiar lo marcado
-talk-where-short = ¿Dónde está?
+talk-copy-marked = Copiar texto seleccionado
+talk-where-short = Detalles de entrega
 
-talk-link = ¿Abrir esta página?
+talk-link = ¿Abrir este enlace?
 talk-link-host = Lleva a { $host }
-talk-link-open-net = Tu navegador la abre por internet, sin la protección de torTalk.
+talk-link-open-net = Tu navegador lo abre por internet, sin la protección de torTalk.
 talk-link-doubt = Algunas letras de este nombre se parecen a otras. Míralas bien.
 talk-link-open = Abrir en el navegador
-talk-link-copy = Copiar la dirección
+talk-link-copy = Copiar enlace
 
 talk-choose = Elige un chat
 talk-choose-hint = O saluda a alguien cercano.
-talk-choose-alone = Elige una conversación de la lista.
-talk-empty = Aún no hay nadie
+talk-choose-alone = Tus chats están en la barra lateral.
+talk-empty = Aún no hay contactos
 talk-empty-hint =
-    La gente con torTalk en esta red Wi-Fi aparece sola.
-    Para los demás hay una invitación.
-talk-add = Añadir a alguien
-talk-why-nobody = ¿Por qué no veo a nadie?
+    Las personas con torTalk en esta red aparecen automáticamente.
+    Añade a las demás con una invitación.
+talk-add = Añadir contacto
+talk-why-nobody = Diagnóstico de red
 talk-empty-nearby = Hay gente cerca
 talk-empty-nearby-hint = Elige a alguien de la lista y saluda.
 talk-empty-request = Tienes una solicitud de contacto

@@ -18,8 +18,8 @@ edit-too-long = چیزی درج نشد: این کادر حداکثر { $limit } 
 
 title-unread = ({ $count }) torTalk
 notify-new = پیام تازه
-notify-somebody = کسی برایتان پیام فرستاد
-notify-hello = یک نفر تازه سلام می‌کند
+notify-somebody = پیام جدیدی دارید
+notify-hello = درخواست مخاطب جدید
 tray-open = باز کردن torTalk
 tray-pause = توقف موقت اعلان‌ها
 tray-quit = خروج از torTalk
@@ -43,4 +43,4 @@ machine-nothing-copied = هیچ تصویری کپی نشده است.
 machine-camera-gone = دوربین دیگر وصل نیست.
 machine-camera-busy = برنامه دیگری از دوربین استفاده می‌کند. آن را ببندید و دوباره امتحان کنید.
 machine-camera-denied = این رایانه به torTalk اجازه استفاده از دوربین را نمی‌دهد.
-machine-camera-unknown = این دوربین تصویری نمی‌دهد که torTalk بتواند بخواند.
+machine-camera-unknown = قالب ویدیوی این دوربین پشتیبانی نمی‌شود.

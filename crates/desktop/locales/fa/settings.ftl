@@ -2,36 +2,35 @@
 
 settings-save = ذخیره
 
-settings-restart = بخشی از این‌ها وقتی اثر می‌کند که torTalk از نو باز شود.
-settings-restart-now = باز کردن torTalk از نو
-settings-restart-other = برنامه دیگری torTalk را برای این پنجره اجرا می‌کند. بخشی از این‌ها وقتی اثر می‌کند که آن برنامه از نو باز شود.
+settings-restart = برخی تغییرات پس از اجرای دوباره اعمال می‌شوند.
+settings-restart-now = اجرای دوباره torTalk
+settings-restart-other = فرایند دیگری از torTalk از این نمایه استفاده می‌کند. برخی تغییرات پس از اجرای دوباره آن اعمال می‌شوند.
 
 settings-name = نام شما
-settings-name-means = دیگران این نام و این رنگ‌ها را می‌بینند
-settings-name-long = برای نام زیادی بلند است
-settings-name-letters = حرفی در آن هست که دیده نمی‌شود
+settings-name-means = دیگران این نام و آواتار را می‌بینند
+settings-name-long = این نام خیلی بلند است
+settings-name-letters = این نام نویسه‌ای نامرئی دارد
 settings-no-name = هنوز نامی ندارید
 
-settings-people = افراد
-settings-visible = چه کسی اینجا مرا می‌بیند
+settings-people = حریم خصوصی
+settings-visible = چه کسی در نزدیکی مرا می‌بیند
 settings-visible-also = پنهان مخفی نامرئی حریم خصوصی دیده شدن
 settings-visible-everyone = همه
 settings-visible-contacts = مخاطبان
 settings-visible-nobody = هیچ‌کس
-settings-visible-everyone-means = هر کس روی این Wi-Fi باشد و torTalk داشته باشد نام شما را می‌بیند.
+settings-visible-everyone-means = هر کس روی این شبکه باشد و torTalk داشته باشد نام شما را می‌بیند.
 settings-visible-contacts-means = فقط مخاطبان می‌بینند شما که هستید. دیگران می‌توانند ببینند که torTalk در این رایانه اجرا می‌شود.
-settings-visible-nobody-means = کسی روی این Wi-Fi شما را پیدا نمی‌کند و شما هم کسی را پیدا نمی‌کنید.
+settings-visible-nobody-means = کسی روی این شبکه شما را پیدا نمی‌کند و شما هم کسی را پیدا نمی‌کنید.
 settings-visible-untrusted = ایمنی روشن است و هیچ شبکه‌ای اینجا مورد اعتماد نیست، پس اکنون کسی در نزدیکی شما را نمی‌بیند.
-settings-carry = بردن پیام‌های دوستان
-settings-carry-means = پیام‌ها بسته‌اند و نمی‌توانید بخوانیدشان. { $count ->
-    [0] الان هیچ پیامی همراهتان نیست.
-    [one] الان یکی همراهتان است.
-   *[other] الان { $count } تا همراهتان است.
+settings-carry = رساندن پیام‌های مخاطبان
+settings-carry-means = پیام‌های رمزگذاری‌شده ذخیره و وقتی گیرنده در دسترس باشد فرستاده می‌شوند. شما نمی‌توانید آن‌ها را بخوانید. { $count ->
+    [0] اکنون پیامی ذخیره نشده است.
+   *[other] اکنون { $count } پیام ذخیره شده است.
 }
 settings-read = رسید خواندن
 settings-read-on = مخاطبان می‌بینند که پیامشان را خوانده‌اید.
 settings-read-off = مخاطبان می‌بینند که پیام رسیده، اما نه اینکه آن را خوانده‌اید.
-settings-blocked = افراد مسدودشده
+settings-blocked = کاربران مسدودشده
 settings-blocked-means = { $count ->
     [0] هیچ‌کس
     [one] یک نفر که پیام‌هایش نمی‌رسد
@@ -39,50 +38,50 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = رفع مسدودی
 
-settings-computer = این رایانه
-settings-theme = ظاهر
-settings-theme-also = پوسته رنگ تیره روشن شب
-settings-theme-system = مثل سیستم
+settings-computer = عمومی
+settings-theme = پوسته
+settings-theme-also = ظاهر تم رنگ تیره روشن شب
+settings-theme-system = پیش‌فرض سیستم
 settings-theme-light = روشن
 settings-theme-dark = تیره
 settings-animations = پویانمایی
 settings-animations-also = حرکت جلوه کاهش انیمیشن
-settings-animations-system = مثل سیستم
+settings-animations-system = پیش‌فرض سیستم
 settings-animations-on = روشن
 settings-animations-off = خاموش
-settings-size = اندازه
-settings-size-also = بزرگ‌نمایی بزرگ‌تر کوچک‌تر متن قلم
+settings-size = سطح بزرگ‌نمایی
+settings-size-also = اندازه بزرگ‌تر کوچک‌تر متن قلم
 settings-size-means = با Ctrl + و Ctrl − هم می‌شود.
 settings-language = زبان
-settings-language-system = مثل سیستم
+settings-language-system = پیش‌فرض سیستم
 settings-clock = قالب ساعت
-settings-clock-system = مثل سیستم
+settings-clock-system = پیش‌فرض سیستم
 settings-clock-12 = ۱۲ ساعته
 settings-clock-24 = ۲۴ ساعته
 settings-notifications = اعلان‌ها
 settings-notifications-also = صدا زنگ هشدار پیام
-settings-notifications-means = آنچه دیگران با دیدن صفحه شما می‌بینند.
-settings-notifications-all = فرستنده و متن پیام
-settings-notifications-names = فقط فرستنده
-settings-notifications-hidden = بدون نام
-settings-notifications-off = هیچ
-settings-autostart = باز شدن با روشن شدن رایانه
-settings-background = ادامه کار پس از بستن پنجره
-settings-background-means = پیام‌ها می‌رسند و پیام‌های دوستان را هم می‌برید.
+settings-notifications-means = هر کس صفحه شما را ببیند می‌تواند آن‌ها را بخواند.
+settings-notifications-all = نام و پیام
+settings-notifications-names = فقط نام
+settings-notifications-hidden = بدون نام و پیام
+settings-notifications-off = خاموش
+settings-autostart = اجرا هنگام ورود به سیستم
+settings-background = ادامه اجرا در پس‌زمینه
+settings-background-means = دریافت و رساندن پیام‌ها پس از بستن پنجره ادامه می‌یابد.
 
 settings-passphrase = گذرواژه
 settings-passphrase-also = رمز عبور پسورد قفل محافظت
 settings-passphrase-not-set = تعیین نشده: هر کس این رایانه را داشته باشد می‌تواند گفتگوهایتان را بخواند.
 settings-passphrase-is-set = تعیین شده: تا وقتی torTalk بسته یا قفل است گفتگوهایتان محافظت می‌شوند.
-settings-passphrase-other = برنامه دیگری این نمایه را باز کرده است. برای تغییر گذرواژه یا قفل کردن torTalk آن را ببندید.
+settings-passphrase-other = فرایند دیگری از torTalk از این نمایه استفاده می‌کند. برای تغییر گذرواژه یا قفل کردن torTalk آن را ببندید.
 settings-passphrase-set = گذاشتن…
 settings-passphrase-change = تغییر…
 settings-passphrase-old = گذرواژه کنونی
 settings-passphrase-new = گذرواژه تازه
 settings-passphrase-again = تکرار گذرواژه
-settings-passphrase-differs = این دو یکی نیستند
+settings-passphrase-differs = گذرواژه‌ها یکسان نیستند
 settings-passphrase-weak = آسان حدس زده می‌شود. چند کلمه بی‌ربط به هم بهتر است.
-settings-passphrase-fair = سخت حدس زده می‌شود. با یک کلمه دیگر مطمئن می‌شود.
+settings-passphrase-fair = سخت حدس زده می‌شود. با یک کلمه دیگر قوی‌تر می‌شود.
 settings-passphrase-strong = خیلی سخت حدس زده می‌شود
 settings-passphrase-lost = اگر فراموشش کنید، دیگر هیچ‌کس نمی‌تواند گفتگوهایتان را باز کند.
 settings-passphrase-removing = بدون گذرواژه هر کس این رایانه را داشته باشد می‌تواند گفتگوهایتان را بخواند.
@@ -96,153 +95,150 @@ settings-lock = قفل
 settings-lock-now = قفل کن
 settings-lock-means = تا گذرواژه را دوباره وارد نکنید چیزی ارسال یا دریافت نمی‌شود.
 
-settings-recovery-title = گم‌شده یا دزدیده‌شده
+settings-recovery-title = بازیابی
 settings-recovery = کد بازیابی
 settings-recovery-also = گم شدن دزدی کاغذ کلید دستگاه تازه
-settings-recovery-none = روی کاغذ، اگر این رایانه گم یا دزدیده شود، به مخاطبانتان ثابت می‌کند که خودتان هستید. هنوز کدی ندارید.
-settings-recovery-there = یک کد دارید. کاغذ را جایی نگه دارید که کسی پیدایش نکند، و نه کنار این رایانه.
-settings-recovery-other = برنامه دیگری torTalk را برای این پنجره اجرا می‌کند. اول آن را ببندید.
+settings-recovery-none = هنوز ساخته نشده است. اگر این رایانه گم یا دزدیده شود، هویت شما را به مخاطبانتان ثابت می‌کند.
+settings-recovery-there = ساخته شده است. برگه بازیابی را در جایی امن و دور از این رایانه نگه دارید.
+settings-recovery-other = فرایند دیگری از torTalk از این نمایه استفاده می‌کند. اول آن را ببندید.
 settings-recovery-make = ساختن کد
-settings-recovery-another = کد دیگر…
-settings-recovery-another-means = مخاطبانی که کد اول را می‌شناسند هیچ کد دیگری را باور نمی‌کنند. فقط اگر کاغذ گم شده کد دیگری بسازید: برای کسانی خوب است که از این پس اضافه می‌کنید.
-settings-recovery-another-now = ساختن کد دیگر
+settings-recovery-another = جایگزینی…
+settings-recovery-another-means = مخاطبانی که کد اول را می‌شناسند کد جدید را نمی‌پذیرند؛ کد جدید فقط برای مخاطبان بعدی کار می‌کند. فقط اگر برگه بازیابی گم شده است کد را جایگزین کنید.
+settings-recovery-another-now = ساختن کد جدید
 settings-recovery-code = کد بازیابی
-settings-recovery-address = نشانی من
-settings-recovery-begin = چه باید کرد…
-settings-recovery-group = گروه { $group } را دوباره نگاه کنید
-settings-recovery-wrong = همه گروه‌ها را با کاغذتان مقایسه کنید
-settings-stolen = کس دیگری می‌تواند به نام من بنویسد
-settings-stolen-means = این رایانه دست کس دیگری بوده، یا کسی از نمایه‌تان رونوشت دارد.
-settings-stolen-none = هیچ چیز به مخاطبانتان ثابت نمی‌کند که خودتان هستید. خودتان به تک‌تکشان بگویید و با نمایه‌ای تازه شروع کنید.
-settings-stolen-text = نشانی تازه و کد بازیابی تازه می‌گیرید. مخاطبان و گفتگوها می‌مانند. مخاطبانتان خودبه‌خود دنبالتان می‌آیند و کسی را که با کلید قدیمی بیاید نمی‌پذیرند. کد روی کاغذتان را بنویسید.
-settings-stolen-now = بستن راه بر دیگری
-settings-stolen-greeting = کلید قدیمی‌ام دست کس دیگری است. این کلید تازه من است.
+settings-recovery-address = دعوت‌نامه شما
+settings-recovery-begin = بازیابی…
+settings-recovery-group = گروه { $group } کد را بررسی کنید
+settings-recovery-wrong = کل کد را با برگه بازیابی مقایسه کنید
+settings-stolen = کلیدم دزدیده شده است
+settings-stolen-means = کسی به این رایانه دسترسی داشته یا نسخه‌ای از نمایه شما دارد و می‌تواند خود را جای شما جا بزند.
+settings-stolen-none = بدون کد بازیابی نمی‌توانید هویتتان را به مخاطبان ثابت کنید. خودتان به هر کدام هشدار دهید و نمایه جدیدی بسازید.
+settings-stolen-text = کلید، دعوت‌نامه و کد بازیابی جدید می‌گیرید و مخاطبان و گفتگوها می‌مانند. مخاطبانتان خودکار به کلید جدید می‌روند و کلید قدیمی را رد می‌کنند. کد برگه بازیابی را وارد کنید.
+settings-stolen-now = جایگزینی کلید
+settings-stolen-greeting = کلید قدیمی‌ام دزدیده شده است. این کلید جدید من است.
 settings-lost = دستگاه دیگری را گم کرده‌ام
 settings-lost-means = مخاطبانی که آنجا داشتید اینجا شما را می‌شناسند.
-settings-lost-text = آنچه روی کاغذ دستگاه گم‌شده است بنویسید. سپس مخاطبانتان را با دعوت‌نامه‌هایشان اضافه کنید، یا ببینیدشان.
-settings-lost-address = نشانی روی کاغذ
-settings-lost-now = مرا بشناسند
+settings-lost-text = اطلاعات برگه بازیابی دستگاه گم‌شده را وارد کنید. سپس مخاطبانتان را با دعوت‌نامه یا از نزدیک دوباره اضافه کنید.
+settings-lost-address = دعوت‌نامه روی برگه
+settings-lost-now = بازیابی هویت
 
-settings-further = دورتر
+settings-further = رله‌ها و اتصال
 settings-relays = رله‌ها
 settings-relays-also = سرور اینترنت
-settings-relays-none = پیام‌هایتان را نگه می‌دارند تا افراد برگردند. هنوز رله‌ای ندارید.
-settings-relays-means = پیام‌هایتان را نگه می‌دارند تا افراد برگردند. { $count ->
-    [0] الان هیچ‌کدام در دسترس نیست.
-    [one] الان یکی در دسترس است.
-   *[other] الان { $count } تا در دسترس است.
+settings-relays-none = رله‌ها پیام‌ها را تا آنلاین شدن گیرنده نگه می‌دارند. هنوز رله‌ای اضافه نکرده‌اید.
+settings-relays-means = رله‌ها پیام‌ها را تا آنلاین شدن گیرنده نگه می‌دارند. { $count ->
+    [0] هیچ‌کدام متصل نیست.
+   *[other] { $count } رله متصل است.
 }
 settings-relays-most = بیشتر از چهار رله نمی‌شود.
 settings-relay-address = نشانی رله
-settings-relay-wrong = آن را این‌طور بنویسید: https://relay.example:8443
-settings-relay-plain = شاید دیگران در راه گوش بدهند. با https:// بنویسید، یا پایین اجازه بدهید.
+settings-relay-wrong = نشانی را به این شکل وارد کنید: https://relay.example:8443
+settings-relay-plain = این نشانی رمزگذاری نشده است. از https:// استفاده کنید یا در پایین اتصال بدون رمزگذاری را مجاز کنید.
 settings-relay-twice = این رله را از قبل دارید
 settings-relay-add = افزودن
 settings-relay-remove = حذف { $url }
-settings-relay-key = با کلیدش شناخته می‌شود: { $key }…
-settings-relay-insecure = شاید دیگران در راه آن گوش بدهند
+settings-relay-key = کلید سنجاق‌شده: { $key }…
+settings-relay-insecure = اتصال بدون رمزگذاری مجاز است
 settings-relay-open = اجازه اتصال بدون رمزگذاری
 settings-relay-open-means = دیگران در شبکه می‌بینند که از این رله استفاده می‌کنید، اما نوشته‌هایتان را نه.
 settings-relay-adopted = { $how }. همراه یک دعوت‌نامه آمده است.
-settings-relay-up = در دسترس
-settings-relay-connecting = در حال جستجوی آن
+settings-relay-up = متصل
+settings-relay-connecting = در حال اتصال…
 settings-relay-safety = گواهی معتبری ندارد؛ برای همین تا ایمنی روشن است استفاده نمی‌شود
 settings-relay-no-tor = فقط از راه Tor در دسترس است که الان کار نمی‌کند
-settings-relay-not-dialled = فقط از راه Tor در دسترس است که وقتی ایمنی روشن است، یا برای رله‌هایی که خودتان افزوده‌اید، به کار می‌رود
-settings-relay-refused = فعلاً رله‌ای آنجا کار نمی‌کند
+settings-relay-not-dialled = فقط از راه Tor در دسترس است. ایمنی را روشن کنید یا خودتان این رله را اضافه کنید
+settings-relay-refused = اتصال رد شد: رله‌ای در این نشانی اجرا نمی‌شود
 settings-relay-silent = جواب نمی‌دهد
-settings-relay-no-way = از این شبکه راهی به آن نیست
+settings-relay-no-way = از این شبکه در دسترس نیست
 settings-relay-no-address = این نشانی پیدا نشد. ببینید درست نوشته شده باشد.
 settings-relay-unreachable = در دسترس نیست
-settings-relay-other-key = کلیدش با قبل فرق دارد. پیش از اعتماد، از کسی که اداره‌اش می‌کند بپرسید.
-settings-relay-no-relay = آنچه آنجا جواب می‌دهد رله نیست
-settings-relay-not-private = دیگران می‌توانستند در راه گوش بدهند؛ برای همین استفاده نمی‌شود
+settings-relay-other-key = کلیدش با قبل فرق دارد. پیش از اعتماد، از مدیر رله بپرسید.
+settings-relay-no-relay = سرور این نشانی رله نیست
+settings-relay-not-private = استفاده نمی‌شود، چون اتصال امن نیست
 settings-relay-clock = ساعت این رایانه درست نیست و گواهی آن را نمی‌شود سنجید. ساعت را درست کنید.
-settings-relay-expired = گواهی آن منقضی شده است. ببینید ساعت این رایانه درست است یا نه؛ اگر درست است، از کسی که اداره‌اش می‌کند بخواهید گواهی را تازه کند.
-settings-relay-not-yet-valid = گواهی آن هنوز معتبر نیست. از کسی که اداره‌اش می‌کند بپرسید ساعتش درست است یا نه.
+settings-relay-expired = گواهی آن منقضی شده است. ببینید ساعت این رایانه درست است یا نه؛ اگر درست است، از مدیر رله بخواهید گواهی را تازه کند.
+settings-relay-not-yet-valid = گواهی آن هنوز معتبر نیست. از مدیر رله بپرسید ساعتش درست است یا نه.
 settings-relay-other-name = گواهی آن برای نام دیگری است. نشانی را دقیقاً همان‌طور که گرفته‌اید بنویسید.
-settings-relay-unknown-issuer = کسی که این رایانه به او اعتماد دارد گواهی آن را تأیید نمی‌کند. از کسی که اداره‌اش می‌کند گواهی دیگری یا نشانی onion بخواهید.
-settings-relay-no-tls = راه را رمز نمی‌کند و دیگران می‌توانند گوش بدهند. ببینید نشانی درست است یا نه، یا نشانی onion آن را بخواهید.
-settings-relay-other-tls = رمزنگاری آن خیلی قدیمی است. از کسی که اداره‌اش می‌کند بخواهید آن را به‌روز کند.
-settings-relay-in-the-clear = با http:// دیگران می‌توانند در راه گوش بدهند؛ برای همین استفاده نمی‌شود. اگر گواهی دارد با https:// بنویسید.
+settings-relay-unknown-issuer = گواهی آن از مرجع معتبری نیست. از مدیر رله گواهی معتبر یا نشانی onion بخواهید.
+settings-relay-no-tls = از اتصال رمزگذاری‌شده پشتیبانی نمی‌کند. نشانی را بررسی کنید یا از مدیر رله نشانی onion بخواهید.
+settings-relay-other-tls = نسخه TLS آن خیلی قدیمی است. از مدیر رله بخواهید آن را به‌روز کند.
+settings-relay-in-the-clear = استفاده نمی‌شود، چون http:// رمزگذاری ندارد. اگر رله گواهی دارد از https:// استفاده کنید.
 settings-relay-no-authorities = این رایانه به هیچ گواهی‌ای اعتماد ندارد. آن‌ها را نصب کنید، معمولاً با بسته ca-certificates.
-settings-relay-full = دیگر کسی را نمی‌پذیرد. رله دیگری به کار ببرید یا از کسی که اداره‌اش می‌کند بپرسید
-settings-ways = اتصال‌ها از کدام راه می‌روند
-settings-way-onion = از راه Tor، پنهان در هر دو سو
+settings-relay-full = دیگر کسی را نمی‌پذیرد. رله دیگری به کار ببرید یا از مدیر رله بپرسید
+settings-ways = اتصال‌ها
+settings-way-onion = از راه Tor، هر دو نشانی IP پنهان
 settings-way-tor = از راه Tor
-settings-way-network = روی این Wi-Fi
-settings-way-direct = از اینترنت باز، جایی که دیگران می‌بینند کجایید
-settings-way-other = از راهی دیگر
+settings-way-network = در شبکه محلی
+settings-way-direct = مستقیم از اینترنت، نشانی IP آشکار
+settings-way-other = مسیر دیگر
 settings-way-down = وصل نیست. { $way }
-settings-other-ways = رفتن از راه‌های دیگر Tor
+settings-other-ways = استفاده از مدارهای جدید Tor
 settings-tor-off = الان استفاده نمی‌شود
-settings-tor-starting = در حال آماده شدن · { $percent } %
-settings-tor-private = کار می‌کند؛ torTalk آن را باز کرده است
-settings-tor-running = کار می‌کند، در { $at }
+settings-tor-starting = در حال اتصال · { $percent } %
+settings-tor-private = متصل، اجراشده توسط torTalk
+settings-tor-running = متصل، با Tor در { $at }
 settings-tor-fails = متصل نیست
-settings-service = بدون رله
+settings-service = اتصال بدون رله
 settings-service-up = مخاطبان از راه Tor به شما می‌رسند.
 settings-service-soon = مخاطبان به‌زودی از راه Tor به شما می‌رسند.
-settings-service-relays = مخاطبان فقط از راه رله‌ها به شما می‌رسند: این Tor بیشتر اجازه نمی‌دهد.
-settings-last-error = آخرین چیزی که درست پیش نرفت
-settings-networks = شبکه‌ها
-settings-networks-means = تا ایمنی روشن است، افراد روی همان Wi-Fi فقط جایی شما را پیدا می‌کنند، و شما آن‌ها را، که به آن اعتماد دارید.
+settings-service-relays = مخاطبان فقط از راه رله‌ها به شما دسترسی دارند: این Tor به torTalk اجازه میزبانی سرویس onion نمی‌دهد.
+settings-last-error = آخرین خطا
+settings-networks = شبکه‌های مورد اعتماد
+settings-networks-means = وقتی ایمنی روشن است، شما و افراد نزدیک فقط در شبکه‌های مورد اعتمادتان یکدیگر را پیدا می‌کنید.
 settings-trust = اعتماد به { $name }
 settings-bridges = پل‌ها
-settings-bridges-means = راه‌هایی به Tor برای شبکه‌هایی که جلویش را می‌گیرند. از { $page } بگیرید و اینجا بچسبانید.
-settings-bridge-wrong = در این پلی نیست. در پل یک نشانی هست، مثل 192.0.2.7:443
+settings-bridges-means = پل‌ها در شبکه‌هایی که Tor را مسدود می‌کنند شما را به آن وصل می‌کنند. از { $page } پل بگیرید و اینجا بچسبانید.
+settings-bridge-wrong = پلی پیدا نشد. خط پل نشانی‌ای دارد، مثل 192.0.2.7:443
 
 settings-advanced = پیشرفته
-settings-more-means = پورت، شبکه‌ها، نشانی افراد
+settings-more-means = پورت، رابط‌های شبکه، نشانی‌های IP ثابت
 settings-port = پورت
-settings-port-any = هر کدام که آزاد است
-settings-port-means = torTalk روی درگاه { $port } گوش می‌دهد.
-settings-port-none = torTalk روی هیچ درگاهی گوش نمی‌دهد.
+settings-port-any = خودکار
+settings-port-means = torTalk روی پورت { $port } گوش می‌دهد.
+settings-port-none = torTalk روی هیچ پورتی گوش نمی‌دهد.
 settings-port-wrong = پورت عددی است از 1024 تا 65535
-settings-interfaces = استفاده از همه شبکه‌های مناسب
-settings-interfaces-on = همه شبکه‌ها جز تونل‌ها و شبکه‌های مجازی به کار می‌روند.
-settings-interfaces-off = فقط شبکه‌های انتخاب‌شده در زیر به کار می‌روند.
-settings-interface-gone = فعلاً نیست
-settings-peers = افراد با نشانی ثابت
-settings-peers-means = برای شبکه‌ای که افراد در آن خودبه‌خود یکدیگر را پیدا نمی‌کنند.
+settings-interfaces = انتخاب خودکار رابط‌های شبکه
+settings-interfaces-on = همه رابط‌ها جز تونل‌ها و رابط‌های مجازی به کار می‌روند.
+settings-interfaces-off = فقط رابط‌های انتخاب‌شده در زیر به کار می‌روند.
+settings-interface-gone = فعلاً در دسترس نیست
+settings-peers = اتصال با نشانی IP
+settings-peers-means = برای شبکه‌هایی که شناسایی خودکار در آن‌ها کار نمی‌کند.
 settings-peer-address = نشانی و پورت
-settings-peer-wrong = آن را این‌طور بنویسید: 192.168.1.7:45454
+settings-peer-wrong = نشانی را به این شکل وارد کنید: 192.168.1.7:45454
 settings-peer-add = افزودن
 settings-peer-remove = حذف { $address }
-settings-hello = خبر دادن به غریبه‌ها که سلامشان رسید
-settings-hello-on = غریبه‌ها می‌بینند که درخواستشان رسیده است.
-settings-hello-off = تا نپذیرید غریبه‌ها رسیدی نمی‌گیرند.
+settings-hello = رسید تحویل درخواست‌های مخاطب
+settings-hello-on = فرستنده می‌بیند که درخواستش رسیده است.
+settings-hello-off = تا نپذیرید فرستنده رسیدی نمی‌گیرد.
 
 settings-about = درباره
-settings-folder = جای گفتگوهایتان
-settings-folder-show = نمایش
+settings-folder = پوشه نمایه
+settings-folder-show = باز کردن
 settings-version = نسخه { $version }
-settings-credits = ساخته‌های دیگران
-settings-credits-own = torTalk آزاد است، با این مجوز یا آن یکی، هر طور بخواهید
-settings-credits-others = قلم‌ها و تصویرها
-settings-credits-parts = بخش‌هایی که دیگران نوشته‌اند
+settings-credits = مجوزها
+settings-credits-own = torTalk نرم‌افزار آزاد است، با هر یک از این مجوزها
+settings-credits-others = قلم‌ها و نمادها
+settings-credits-parts = کتابخانه‌های شخص ثالث
 
-settings-network = چرا کسی را نمی‌بینم؟
-settings-network-looking = در حال گشتن
-settings-network-again = گشتن دوباره
-settings-network-add = افزودن یک نفر با دعوت‌نامه
-settings-network-looked = آنچه همین الان بررسی شد
+settings-network = عیب‌یابی شبکه
+settings-network-looking = در حال بررسی…
+settings-network-again = بررسی دوباره
+settings-network-add = افزودن مخاطب با دعوت‌نامه
+settings-network-looked = نتایج آخرین بررسی
 settings-network-people = { $count ->
-    [one] یک نفر را می‌بینید
-   *[other] { $count } نفر را می‌بینید
+   *[other] متصل به { $count } نفر
 }
-settings-network-fine = نه در این رایانه و نه در شبکه‌اش چیزی سر راه نیست.
-settings-network-nobody = کس دیگری اینجا نیست
-settings-network-alone = چیزی سر راه نیست. هر کس روی این Wi-Fi torTalk را باز کند خودش پیدا می‌شود.
-settings-network-now = همین الان
-settings-network-friends = مخاطبانی که اینجا هستند
+settings-network-fine = مشکلی در این رایانه یا شبکه‌اش پیدا نشد.
+settings-network-nobody = کسی در نزدیکی پیدا نشد
+settings-network-alone = مشکلی پیدا نشد. هر کس در این شبکه torTalk را باز کند خودکار نمایش داده می‌شود.
+settings-network-now = وضعیت کنونی
+settings-network-friends = مخاطبان متصل
 settings-network-no-friend = فعلاً هیچ‌کس
 settings-network-strangers = { $count ->
-    [0] کس دیگری اینجا نیست
-    [one] یک نفر دیگر هم اینجاست
-   *[other] { $count } نفر دیگر هم اینجا هستند
+    [0] کس دیگری در نزدیکی نیست
+   *[other] { $count } نفر دیگر در نزدیکی
 }
-settings-network-relays = { $up } از { $all } در دسترس است
+settings-network-relays = { $up } از { $all } متصل است
 settings-network-carried = { $count ->
     [0] پیامی از دیگران همراهتان نیست
     [one] یک پیام از دیگران همراهتان است

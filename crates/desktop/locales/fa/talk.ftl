@@ -1,45 +1,45 @@
 # model-translated
 
-talk-here = الان اینجاست
-talk-away-friends = اینجا نیست · پیام‌ها منتظر او یا یک مخاطب مشترک می‌مانند
-talk-away-relay = اینجا نیست · رله پیام‌هایتان را نگه می‌دارد
-talk-away-relay-untried = اینجا نیست · torTalk رله او را امتحان می‌کند
-talk-away-relay-failed = اینجا نیست · رله او قابل استفاده نیست
+talk-here = متصل
+talk-away-friends = متصل نیست · پیام‌ها منتظر او یا یک مخاطب مشترک می‌مانند
+talk-away-relay = متصل نیست · پیام‌ها به رله او می‌روند
+talk-away-relay-untried = متصل نیست · torTalk رله او را امتحان می‌کند
+talk-away-relay-failed = متصل نیست · رله او قابل استفاده نیست
 talk-relay-plain = رله { $name } ({ $address }) رمزگذاری نشده و به کار نمی‌رود. پیام‌ها فقط مستقیم یا از راه یک مخاطب می‌رسند.
 talk-relay-plain-ask = از { $name } بخواهید از رله https:// یا onion استفاده کند.
 talk-relay-plain-allow = از { $name } بخواهید از رله https:// یا onion استفاده کند، یا { $url } را در بخش رله‌های تنظیمات بیفزایید و اتصال بدون رمزگذاری را مجاز کنید.
 talk-relay-failed = رله { $name } ({ $address }) قابل استفاده نیست. { $why }. torTalk باز هم تلاش می‌کند؛ اگر در یک شبکه باشید هم پیام‌ها می‌رسند.
-talk-not-accepted = هنوز نپذیرفته است
-talk-moved = کلید تازه‌ای دارد: عددها را مقایسه کنید
+talk-not-accepted = درخواست مخاطب در انتظار پاسخ
+talk-moved = شماره ایمنی تغییر کرده است: دوباره تأیید کنید
 talk-claimed = کس دیگری هم می‌گوید که اوست: تلفن بزنید و بپرسید
 talk-blocked = مسدود · چیزی از او نمی‌رسد
-talk-verified = مطمئن شده‌اید که این { $name } است
+talk-verified = { $name } تأیید شده است
 talk-other-name = { $wanted } پیش‌تر در فهرستتان بود، برای همین اینجا { $name } است
 talk-asked-again = { $count ->
     [one] { $name } پیامی را که پیش‌تر رسیده بود دوباره خواست و گرفت. دستگاه تازه یا بازیابی‌شده چنین می‌کند. اگر چنین دستگاهی نیست، از خود { $name } بپرسید: شاید کلیدش دست کس دیگری باشد.
    *[other] { $name } { $count } پیام را که پیش‌تر رسیده بودند دوباره خواست و گرفت. دستگاه تازه یا بازیابی‌شده چنین می‌کند. اگر چنین دستگاهی نیست، از خود { $name } بپرسید: شاید کلیدش دست کس دیگری باشد.
 }
 talk-too-much = { $name } آن‌قدر می‌نویسد که بقیه باید صبر کند، وگرنه این دیسک پر می‌شود. مسدود کردن به آن پایان می‌دهد.
-talk-given-up = { $name } کلید خود را کنار گذاشته است. هر که با آن بنویسد کس دیگری است.
+talk-given-up = { $name } کلید خود را باطل کرده است. هر کس هنوز از آن استفاده کند شخص دیگری است.
 
 talk-safety-off = ایمنی خاموش است · رله‌ها نشانی IP شما را می‌بینند
 talk-safety-idle = ایمنی خاموش است
-talk-safety-starting = ایمنی روشن است · تا Tor آماده نشود چیزی بیرون نمی‌رود
-talk-safety-on = ایمنی روشن است · رله‌ها نمی‌بینند کجایید
+talk-safety-starting = ایمنی روشن است · ارسال تا آماده شدن Tor متوقف است
+talk-safety-on = ایمنی روشن است · نشانی IP از رله‌ها پنهان است
 talk-safety-local = Tor متصل نیست · فقط شبکه محلی
 talk-safety-failed = Tor متصل نیست · چیزی ارسال نمی‌شود
-talk-away-no-tor = اینجا نیست · تا Tor کار نکند چیزی بیرون نمی‌رود
+talk-away-no-tor = متصل نیست · پیام‌ها منتظر اتصال Tor می‌مانند
 talk-safety-turning-on = ایمنی هنوز روشن نیست
 talk-safety-turning-off = ایمنی دارد خاموش می‌شود
 
 talk-search = جستجو در این گفتگو
-talk-search-above = مورد بالاتر
-talk-search-below = مورد پایین‌تر
+talk-search-above = نتیجه قبلی
+talk-search-below = نتیجه بعدی
 talk-search-close = پایان جستجو
 talk-hits = { $at } از { $count }
-talk-no-hits = چیزی پیدا نشد
+talk-no-hits = نتیجه‌ای پیدا نشد
 
-talk-is-it = این واقعاً { $name } است؟
+talk-is-it = تأیید { $name }
 talk-rename = تغییر نام
 talk-mute = بی‌صدا کردن
 talk-unmute = باصدا کردن
@@ -52,13 +52,13 @@ talk-missing = { $count ->
     [one] { $count } پیام پیش از این هنوز نرسیده است
    *[other] { $count } پیام پیش از این هنوز نرسیده‌اند
 }
-talk-late = نوشته‌شده { $written }، رسیده { $came }
+talk-late = ارسال { $written }، دریافت { $came }
 talk-newer-version = این پیام به نسخه تازه‌تر torTalk نیاز دارد
-talk-asked-them = از { $name } خواستید مخاطب شما شود
-talk-asked-me = { $name } خواست مخاطب شما شود
+talk-asked-them = برای { $name } درخواست مخاطب فرستادید
+talk-asked-me = { $name } برای شما درخواست مخاطب فرستاد
 talk-you = شما
 talk-said = { $name }: { $text }، { $time }
-talk-nothing = اولین پیام را به { $name } بنویسید
+talk-nothing = هنوز پیامی با { $name } ندارید
 talk-nothing-accepted = { $name } هنوز نپذیرفته است. آنچه می‌نویسید همین که بپذیرد فرستاده می‌شود.
 
 talk-down = { $count ->
@@ -87,8 +87,7 @@ talk-emoji-objects = اشیا
 talk-emoji-symbols = نمادها
 talk-emoji-flags = پرچم‌ها
 talk-too-long = { $count ->
-    [one] { $count } حرف زیادی است
-   *[other] { $count } حرف زیادی است
+   *[other] { $count } نویسه بیش از حد مجاز
 }
 
 talk-waiting = در انتظار { $name }
@@ -109,7 +108,7 @@ talk-stopped = متوقف شد
 talk-not-sent = فرستاده نشد
 talk-not-sent-long = برای فرستادن زیادی بلند است
 
-talk-where = پیام من کجاست؟
+talk-where = جزئیات تحویل
 talk-step-wrote = شما نوشتید
 talk-step-took = { $name } با خود برد
 talk-step-somebody = کسی در نزدیکی با خود برد
@@ -130,32 +129,32 @@ talk-next-confirm = دستگاه { $name } هنوز رسیدنش را تأیید
 talk-next-relay = { $name } هنوز آن را نگرفته است
 talk-next-read = هنوز معلوم نیست { $name } خوانده باشد
 
-talk-stop = دیگر فرستاده نشود
-talk-stop-late = هر کس الان آن را همراه دارد شاید باز هم برساند.
+talk-stop = لغو ارسال
+talk-stop-late = نسخه‌هایی که قبلاً سپرده شده‌اند ممکن است هنوز برسند.
 talk-again = فرستادن دوباره
 talk-shorten = کوتاه کردن و فرستادن دوباره
 talk-forget = حذف پیام
 
 talk-copy = کپی
 talk-copy-marked = کپی بخش انتخاب‌شده
-talk-where-short = کجاست؟
+talk-where-short = جزئیات تحویل
 
-talk-link = این صفحه باز شود؟
+talk-link = این پیوند باز شود؟
 talk-link-host = به { $host } می‌رود
 talk-link-open-net = مرورگرتان آن را از راه اینترنت باز می‌کند و torTalk آنجا مراقب شما نیست.
 talk-link-doubt = بعضی حرف‌های این نام شبیه حرف‌های دیگرند. خوب نگاهشان کنید.
 talk-link-open = باز کردن در مرورگر
-talk-link-copy = کپی نشانی
+talk-link-copy = کپی پیوند
 
 talk-choose = یک گفتگو انتخاب کنید
 talk-choose-hint = یا به کسی در نزدیکی سلام کنید.
-talk-choose-alone = گفتگویی را از فهرست انتخاب کنید.
-talk-empty = هنوز کسی اینجا نیست
+talk-choose-alone = گفتگوهای شما در نوار کناری هستند.
+talk-empty = هنوز مخاطبی ندارید
 talk-empty-hint =
-    کسانی که روی این Wi-Fi هستند و torTalk دارند خودشان پیدا می‌شوند.
-    برای بقیه دعوت‌نامه هست.
-talk-add = افزودن یک نفر
-talk-why-nobody = چرا کسی را نمی‌بینم؟
+    کاربران torTalk در این شبکه خودکار نمایش داده می‌شوند.
+    بقیه را با دعوت‌نامه اضافه کنید.
+talk-add = افزودن مخاطب
+talk-why-nobody = عیب‌یابی شبکه
 talk-empty-nearby = افرادی نزدیک شما هستند
 talk-empty-nearby-hint = کسی را از فهرست انتخاب کنید و سلام کنید.
 talk-empty-request = یک درخواست تماس دارید

@@ -18,8 +18,8 @@ edit-too-long = ဘာမှ မထည့်ရသေးပါ။ ဤအကွ�
 
 title-unread = ({ $count }) torTalk
 notify-new = စာအသစ်
-notify-somebody = တစ်ယောက်ယောက်က သင့်ထံ စာရေးထားသည်
-notify-hello = လူသစ်တစ်ယောက်က နှုတ်ဆက်နေသည်
+notify-somebody = စာအသစ် ရောက်နေသည်
+notify-hello = အဆက်အသွယ် တောင်းဆိုချက်အသစ်
 tray-open = torTalk ကို ဖွင့်ရန်
 tray-pause = အသိပေးချက်များ ခဏရပ်ရန်
 tray-quit = torTalk မှ ထွက်ရန်

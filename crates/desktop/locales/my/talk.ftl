@@ -1,44 +1,44 @@
 # model-translated
 
-talk-here = အခု ဒီမှာ ရှိသည်
-talk-away-friends = မရှိပါ · စာများက သူ သို့မဟုတ် ဘုံအဆက်အသွယ်ကို စောင့်သည်
-talk-away-relay = မရှိပါ · ရီလေးက သင့်စာများ သိမ်းထားသည်
-talk-away-relay-untried = မရှိပါ · torTalk က သူ့ရီလေးကို စမ်းကြည့်မည်
-talk-away-relay-failed = မရှိပါ · သူ့ရီလေးကို သုံးမရပါ
+talk-here = ချိတ်ဆက်ထားသည်
+talk-away-friends = မချိတ်ဆက်ထားပါ · စာများက သူ သို့မဟုတ် ဘုံအဆက်အသွယ်ကို စောင့်သည်
+talk-away-relay = မချိတ်ဆက်ထားပါ · စာများ သူ့ရီလေးသို့ သွားမည်
+talk-away-relay-untried = မချိတ်ဆက်ထားပါ · torTalk က သူ့ရီလေးကို စမ်းကြည့်မည်
+talk-away-relay-failed = မချိတ်ဆက်ထားပါ · သူ့ရီလေးကို သုံးမရပါ
 talk-relay-plain = { $name } ၏ ရီလေး ({ $address }) ကို ကုဒ်ဝှက်မထားသဖြင့် မသုံးပါ။ စာများ တိုက်ရိုက် သို့မဟုတ် အဆက်အသွယ်မှတစ်ဆင့်သာ ရောက်သည်။
 talk-relay-plain-ask = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ။
 talk-relay-plain-allow = https:// သို့မဟုတ် onion ရီလေး သုံးရန် { $name } ကို ပြောပါ၊ သို့မဟုတ် ဆက်တင်ရှိ ရီလေးများတွင် { $url } ကို ထည့်ပြီး ကုဒ်မဝှက်သောချိတ်ဆက်မှုကို ခွင့်ပြုပါ။
 talk-relay-failed = { $name } ၏ ရီလေး ({ $address }) ကို သုံးမရပါ။ { $why }။ torTalk က ဆက်ကြိုးစားနေသည်။ ကွန်ရက်တစ်ခုတည်းပေါ်ရောက်လျှင်လည်း စာများ ရောက်မည်။
-talk-not-accepted = လက်မခံရသေးပါ
-talk-moved = သော့အသစ် ရှိသည်။ ဂဏန်းများကို တိုက်ကြည့်ပါ
+talk-not-accepted = တောင်းဆိုချက် စောင့်ဆိုင်းဆဲ
+talk-moved = လုံခြုံရေးနံပါတ် ပြောင်းသွားသည်။ ထပ်အတည်ပြုပါ
 talk-claimed = တခြားသူကလည်း သူဖြစ်သည်ဟု ပြောနေသည်။ ဖုန်းဆက်၍ မေးပါ
 talk-blocked = ပိတ်ဆို့ထားသည် · သူ့ထံမှ ဘာမှ မဝင်ပါ
-talk-verified = ဒါ { $name } ဖြစ်ကြောင်း သင် စစ်ပြီးပြီ
+talk-verified = { $name } ကို အတည်ပြုပြီး
 talk-other-name = သင့်စာရင်းထဲတွင် { $wanted } ရှိပြီးသားဖြစ်၍ ဒီမှာ { $name } ဟု ပြထားသည်
 talk-asked-again = { $count ->
    *[other] { $name } က ရောက်ပြီးသား စာ { $count } စောင်ကို ထပ်တောင်းပြီး ရသွားသည်။ စက်အသစ် သို့မဟုတ် ပြန်ထားသော စက်က ထိုသို့ လုပ်တတ်သည်။ ထိုသို့သော စက် မရှိလျှင် { $name } ကို ကိုယ်တိုင် မေးပါ၊ သော့ကို တခြားသူ ရထားနိုင်သည်။
 }
 talk-too-much = { $name } က စာ အလွန်များစွာ ရေးနေ၍ ကျန်တာ စောင့်ရမည်၊ မဟုတ်လျှင် ဒီဒစ် ပြည့်သွားမည်။ ပိတ်ထားလျှင် ရပ်သွားမည်။
-talk-given-up = { $name } က သော့ကို စွန့်လွှတ်လိုက်ပြီ။ ထိုသော့ဖြင့် ရေးသူသည် တခြားသူ ဖြစ်သည်။
+talk-given-up = { $name } က သော့ကို ပယ်ဖျက်လိုက်ပြီ။ ထိုသော့ကို ဆက်သုံးသူသည် တခြားသူ ဖြစ်သည်။
 
 talk-safety-off = လုံခြုံရေး ပိတ်ထားသည် · ရီလေးက သင့် IP ကို မြင်ရသည်
 talk-safety-idle = လုံခြုံရေး ပိတ်ထားသည်
-talk-safety-starting = လုံခြုံရေး ဖွင့်ထားသည် · Tor အဆင်သင့် မဖြစ်မချင်း ဘာမှ မထွက်ပါ
-talk-safety-on = လုံခြုံရေး ဖွင့်ထားသည် · သင့်တည်နေရာကို ရီလေးများ မမြင်ရပါ
+talk-safety-starting = လုံခြုံရေး ဖွင့်ထားသည် · Tor အဆင်သင့်ဖြစ်မှ ပို့မည်
+talk-safety-on = လုံခြုံရေး ဖွင့်ထားသည် · IP လိပ်စာကို ရီလေးများ မမြင်ရပါ
 talk-safety-local = Tor ချိတ်ဆက်မထားပါ · ဒေသကွန်ရက်သာ
 talk-safety-failed = Tor ချိတ်ဆက်မထားပါ · ဘာမှမပို့ပါ
-talk-away-no-tor = မရှိပါ · Tor အလုပ်မလုပ်မချင်း ဘာမှ မထွက်ပါ
+talk-away-no-tor = မချိတ်ဆက်ထားပါ · စာများ Tor ချိတ်ဆက်မိသည်အထိ စောင့်မည်
 talk-safety-turning-on = လုံခြုံရေး မဖွင့်ရသေးပါ
 talk-safety-turning-off = လုံခြုံရေး ပိတ်နေသည်
 
 talk-search = ဒီစကားဝိုင်းတွင် ရှာရန်
-talk-search-above = အပေါ်က တစ်ခု
-talk-search-below = အောက်က တစ်ခု
+talk-search-above = ယခင် ရလဒ်
+talk-search-below = နောက် ရလဒ်
 talk-search-close = ရှာတာ ရပ်ရန်
 talk-hits = { $count } ခုအနက် { $at }
-talk-no-hits = ဘာမှ မတွေ့ပါ
+talk-no-hits = ရလဒ် မရှိပါ
 
-talk-is-it = ဒါ တကယ် { $name } လား။
+talk-is-it = { $name } ကို အတည်ပြုရန်
 talk-rename = အမည်ပြောင်းရန်
 talk-mute = အသံပိတ်ရန်
 talk-unmute = အသံပြန်ဖွင့်ရန်
@@ -50,13 +50,13 @@ talk-new = အသစ်
 talk-missing = { $count ->
    *[other] ဒီစာမတိုင်ခင်က စာ { $count } စောင် မရောက်သေးပါ
 }
-talk-late = { $written } တွင် ရေးပြီး { $came } တွင် ရောက်သည်
+talk-late = { $written } တွင် ပို့ပြီး { $came } တွင် ရောက်သည်
 talk-newer-version = ဒီစာအတွက် ပိုသစ်သော torTalk လိုသည်
 talk-asked-them = { $name } ကို အဆက်အသွယ် ဖြစ်ရန် သင် တောင်းထားသည်
 talk-asked-me = { $name } က အဆက်အသွယ် ဖြစ်ရန် တောင်းထားသည်
 talk-you = သင်
 talk-said = { $name }: { $text }၊ { $time }
-talk-nothing = { $name } ထံ ပထမဆုံး စကား ရေးလိုက်ပါ
+talk-nothing = { $name } နှင့် စာ မရှိသေးပါ
 talk-nothing-accepted = { $name } လက်မခံရသေးပါ။ သင် ရေးထားသည်များ သူ လက်ခံသည်နှင့် ထွက်သွားမည်။
 
 talk-down = { $count ->
@@ -102,7 +102,7 @@ talk-stopped = ရပ်ထားသည်
 talk-not-sent = မပို့ရသေးပါ
 talk-not-sent-long = ရှည်လွန်း၍ ပို့မရပါ
 
-talk-where = ကျွန်ုပ်၏ စာ ဘယ်ရောက်နေပြီလဲ။
+talk-where = ပို့ဆောင်မှု အသေးစိတ်
 talk-step-wrote = သင် ရေးခဲ့သည်
 talk-step-took = { $name } ယူသွားသည်
 talk-step-somebody = အနီးနားက တစ်ယောက်ယောက် ယူသွားသည်
@@ -123,7 +123,7 @@ talk-next-confirm = { $name } ၏ စက်က အတည်မပြုသေး
 talk-next-relay = { $name } လာမယူသေးပါ
 talk-next-read = { $name } ဖတ်ပြီးပြီလား မသိရသေးပါ
 
-talk-stop = ဆက်မပို့တော့ရန်
+talk-stop = ပို့ခြင်း ပယ်ဖျက်ရန်
 talk-stop-late = ရထားပြီးသူက ပို့ပေးနိုင်သေးသည်။
 talk-again = ထပ်ပို့ရန်
 talk-shorten = တိုအောင်ရေးပြီး ထပ်ပို့ရန်
@@ -131,24 +131,24 @@ talk-forget = ဖျက်ရန်
 
 talk-copy = ကူးယူရန်
 talk-copy-marked = ရွေးထားသည်ကို ကူးယူရန်
-talk-where-short = ဘယ်မှာလဲ။
+talk-where-short = ပို့ဆောင်မှု အသေးစိတ်
 
-talk-link = ဒီစာမျက်နှာကို ဖွင့်မလား။
+talk-link = ဒီလင့်ခ်ကို ဖွင့်မလား။
 talk-link-host = { $host } သို့ သွားမည်
 talk-link-open-net = သင့်ဘရောက်ဇာက အင်တာနက်မှ ဖွင့်မည်။ အဲဒီမှာ torTalk က ဘာမှ ဖုံးကွယ်မပေးနိုင်ပါ။
 talk-link-doubt = ဒီအမည်ထဲက စာလုံးတချို့သည် တခြားစာလုံးများနှင့် တူနေနိုင်သည်။ သေချာ ကြည့်ပါ။
 talk-link-open = ဘရောက်ဇာတွင် ဖွင့်ရန်
-talk-link-copy = လိပ်စာ ကူးယူရန်
+talk-link-copy = လင့်ခ် ကူးယူရန်
 
 talk-choose = စကားဝိုင်းတစ်ခု ရွေးပါ
 talk-choose-hint = သို့မဟုတ် အနီးနားက တစ်ယောက်ယောက်ကို နှုတ်ဆက်ပါ။
-talk-choose-alone = စာရင်းမှ စကားဝိုင်းတစ်ခုကို ရွေးပါ။
-talk-empty = ဒီမှာ ဘယ်သူမှ မရှိသေးပါ
+talk-choose-alone = သင့်စကားဝိုင်းများ ဘေးဘားတွင် ရှိသည်။
+talk-empty = အဆက်အသွယ် မရှိသေးပါ
 talk-empty-hint =
-    ဒီ Wi-Fi ပေါ်ရှိ torTalk သုံးသူများ အလိုလို ပေါ်လာမည်။
+    ဒီကွန်ရက် ပေါ်ရှိ torTalk သုံးသူများ အလိုလို ပေါ်လာမည်။
     ကျန်သူများအတွက် ဖိတ်စာ ရှိသည်။
-talk-add = လူထည့်ရန်
-talk-why-nobody = ဘာကြောင့် ဘယ်သူ့ကိုမှ မမြင်ရသလဲ။
+talk-add = အဆက်အသွယ် ထည့်ရန်
+talk-why-nobody = ကွန်ရက် စစ်ဆေးမှု
 talk-empty-nearby = အနီးတွင် လူများရှိသည်
 talk-empty-nearby-hint = စာရင်းမှ တစ်ဦးကို ရွေးပြီး နှုတ်ဆက်ပါ။
 talk-empty-request = အဆက်အသွယ်တောင်းဆိုချက် ရှိသည်

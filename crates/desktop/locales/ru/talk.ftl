@@ -1,19 +1,19 @@
 # model-translated
 
-talk-here = Сейчас здесь
-talk-away-friends = Не здесь · сообщения ждут собеседника или общего знакомого
-talk-away-relay = Не здесь · релей хранит сообщения
-talk-away-relay-untried = Не здесь · torTalk попробует релей собеседника
-talk-away-relay-failed = Не здесь · релей собеседника недоступен
+talk-here = На связи
+talk-away-friends = Нет связи · сообщения ждут собеседника или общего знакомого
+talk-away-relay = Нет связи · сообщения идут на релей
+talk-away-relay-untried = Нет связи · torTalk попробует релей собеседника
+talk-away-relay-failed = Нет связи · релей собеседника недоступен
 talk-relay-plain = Релей контакта { $name } ({ $address }) не шифрует соединение и не используется. Сообщения доходят только напрямую или через знакомых.
 talk-relay-plain-ask = Попросите { $name } использовать релей https:// или onion.
 talk-relay-plain-allow = Попросите { $name } использовать релей https:// или onion либо добавьте { $url } в настройках в разделе «Релеи» и разрешите незашифрованное соединение.
 talk-relay-failed = Релей контакта { $name } ({ $address }) недоступен. { $why }. torTalk продолжает попытки; сообщения дойдут и тогда, когда вы окажетесь в одной сети.
 talk-not-accepted = Запрос ещё не принят
-talk-moved = Новый ключ: сравните числа
+talk-moved = Код безопасности изменился: проверьте его снова
 talk-claimed = Кто-то ещё выдаёт себя за этого человека: позвоните и спросите
 talk-blocked = Блокировка · ничего не приходит
-talk-verified = Вы проверили, что это { $name }
+talk-verified = Контакт { $name } проверен
 talk-other-name = { $wanted } уже есть в вашем списке, поэтому здесь { $name }
 talk-asked-again = { $count ->
     [one] { $name }: снова запрошено { $count } сообщение, которое уже приходило, и оно отправлено. Так делает новое или восстановленное устройство. Если такого нет, спросите лично: ключ может быть у кого-то другого.
@@ -22,26 +22,26 @@ talk-asked-again = { $count ->
    *[other] { $name }: снова запрошено { $count } сообщения, которые уже приходили, и они отправлены. Так делает новое или восстановленное устройство. Если такого нет, спросите лично: ключ может быть у кого-то другого.
 }
 talk-too-much = { $name } пишет так много, что остальное подождёт, иначе на этом диске кончится место. Блокировка это прекратит.
-talk-given-up = { $name } больше не пользуется этим ключом. Кто пишет с ним, тот кто-то другой.
+talk-given-up = Ключ контакта { $name } отозван. Тот, кто им ещё пользуется, — другой человек.
 
 talk-safety-off = Защита выключена · релеи видят ваш IP-адрес
 talk-safety-idle = Защита выключена
-talk-safety-starting = Защита включена · ничего не уходит, пока Tor не готов
-talk-safety-on = Защита включена · релеи не видят, где вы
+talk-safety-starting = Защита включена · отправка ждёт готовности Tor
+talk-safety-on = Защита включена · IP-адрес скрыт от релеев
 talk-safety-local = Tor не подключён · только локальная сеть
 talk-safety-failed = Tor не подключён · ничего не отправляется
-talk-away-no-tor = Не здесь · ничего не уходит, пока Tor не работает
+talk-away-no-tor = Нет связи · сообщения ждут подключения Tor
 talk-safety-turning-on = Защита ещё не включена
 talk-safety-turning-off = Защита выключается
 
 talk-search = Поиск в этом чате
 talk-search-above = Предыдущее
 talk-search-below = Следующее
-talk-search-close = Закончить поиск
+talk-search-close = Закрыть поиск
 talk-hits = { $at } из { $count }
 talk-no-hits = Ничего не найдено
 
-talk-is-it = Это точно { $name }?
+talk-is-it = Проверить: { $name }
 talk-rename = Переименовать
 talk-mute = Без звука
 talk-unmute = Включить звук
@@ -56,13 +56,13 @@ talk-missing = { $count ->
     [many] Ещё не пришли { $count } сообщений перед этим
    *[other] Ещё не пришло { $count } сообщения перед этим
 }
-talk-late = Написано: { $written }, пришло: { $came }
+talk-late = Отправлено: { $written }, получено: { $came }
 talk-newer-version = Для этого сообщения нужна более новая версия torTalk
-talk-asked-them = Вы предложили { $name } стать контактами
-talk-asked-me = { $name } предлагает стать контактами
+talk-asked-them = Вы отправили запрос на добавление: { $name }
+talk-asked-me = Запрос на добавление от { $name }
 talk-you = Вы
 talk-said = { $name }: { $text }, { $time }
-talk-nothing = Начните разговор с { $name }
+talk-nothing = В чате с { $name } пока нет сообщений
 talk-nothing-accepted = Ваш запрос к { $name } ещё не принят. То, что вы напишете, уйдёт сразу после этого.
 
 talk-down = { $count ->
@@ -95,10 +95,10 @@ talk-emoji-objects = Предметы
 talk-emoji-symbols = Символы
 talk-emoji-flags = Флаги
 talk-too-long = { $count ->
-    [one] { $count } лишняя буква
-    [few] { $count } лишние буквы
-    [many] { $count } лишних букв
-   *[other] { $count } лишней буквы
+    [one] { $count } лишний символ
+    [few] { $count } лишних символа
+    [many] { $count } лишних символов
+   *[other] { $count } лишнего символа
 }
 
 talk-waiting = Ждёт { $name }
@@ -124,7 +124,7 @@ talk-stopped = Остановлено
 talk-not-sent = Не отправлено
 talk-not-sent-long = Слишком длинное для отправки
 
-talk-where = Где моё сообщение?
+talk-where = Сведения о доставке
 talk-step-wrote = Вы его написали
 talk-step-took = Отправилось в путь с { $name }
 talk-step-somebody = Кто-то рядом взял его с собой
@@ -145,32 +145,32 @@ talk-next-confirm = Устройство { $name } ещё не подтверд�
 talk-next-relay = Ждёт, пока его заберёт { $name }
 talk-next-read = Пока неизвестно, прочитано ли оно у { $name }
 
-talk-stop = Больше не отправлять
-talk-stop-late = Те, у кого оно уже есть, ещё могут его донести.
+talk-stop = Отменить отправку
+talk-stop-late = Уже переданные копии ещё могут дойти.
 talk-again = Отправить ещё раз
 talk-shorten = Сократить и отправить снова
 talk-forget = Удалить
 
 talk-copy = Копировать
 talk-copy-marked = Копировать выделенное
-talk-where-short = Где оно?
+talk-where-short = Сведения о доставке
 
-talk-link = Открыть эту страницу?
+talk-link = Открыть эту ссылку?
 talk-link-host = Она ведёт на { $host }
-talk-link-open-net = Браузер откроет её через интернет, и torTalk там ничего за вас не скроет.
+talk-link-open-net = Браузер откроет её через интернет, без защиты torTalk.
 talk-link-doubt = Некоторые буквы в этом имени похожи на другие. Посмотрите внимательно.
 talk-link-open = Открыть в браузере
-talk-link-copy = Скопировать адрес
+talk-link-copy = Копировать ссылку
 
 talk-choose = Выберите чат
 talk-choose-hint = Или поздоровайтесь с кем-нибудь рядом.
-talk-choose-alone = Выберите разговор в списке.
-talk-empty = Пока никого нет
+talk-choose-alone = Ваши чаты находятся на боковой панели.
+talk-empty = Контактов пока нет
 talk-empty-hint =
-    Люди с torTalk в этой сети Wi-Fi появляются сами.
-    Для всех остальных есть приглашение.
-talk-add = Добавить человека
-talk-why-nobody = Почему я никого не вижу?
+    Люди с torTalk в этой сети появляются автоматически.
+    Остальных можно добавить по приглашению.
+talk-add = Добавить контакт
+talk-why-nobody = Диагностика сети
 talk-empty-nearby = Рядом есть люди
 talk-empty-nearby-hint = Выберите кого-нибудь в списке и поздоровайтесь.
 talk-empty-request = У вас запрос на общение

@@ -2,12 +2,12 @@ doctor-node-silent =
     torTalk 没有回应
     看看这台电脑或它的硬盘是不是正忙。
 doctor-node-fails =
-    torTalk 没有说明自己的状态
+    无法获取 torTalk 的状态
     { $error }
 doctor-node-runs = torTalk 正在运行
 doctor-node-older =
-    这个窗口用的是旧版 torTalk，所以没有全部检查
-    请关掉它，再重新打开这一个。
+    后台正在运行旧版 torTalk，因此跳过了部分检查
+    请退出它，然后重启本应用。
 doctor-copies = { side-elsewhere }
 doctor-copies-before = { side-elsewhere-before }
 doctor-store-works = 新消息可以保存
@@ -18,10 +18,10 @@ doctor-messages-readable = torTalk 能打开你的消息
 doctor-messages-fail =
     torTalk 打不开你的消息
     { $error }
-doctor-folder-closed = 只有你能看到存放聊天的文件夹
+doctor-folder-closed = 只有你能访问个人资料文件夹
 doctor-folder-open =
-    这台电脑上的其他人能看到存放聊天的文件夹
-    不让他们看：chmod 700 '{ $dir }'
+    这台电脑的其他用户可以访问你的个人资料文件夹
+    要限制访问，请运行：chmod 700 '{ $dir }'
 doctor-disk-full =
     这个硬盘只剩 { $free_mib } MB
     请腾出一些空间。
@@ -29,20 +29,20 @@ doctor-disk-free = 这个硬盘还有 { $free_mib } MB 空间
 doctor-disk-unknown = 不知道这个硬盘还有多少空间
 doctor-clock-long-ago =
     时钟显示 { $time }，那是很久以前
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-clock-behind-stored =
     时钟比这里存下的内容慢 { $off_ms }
     看看它准不准。
 doctor-clock-certificate =
     时钟显示 { $time }，照此 { $url } 的证书无效
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-clock-right = 时钟显示 { $time }
 doctor-clock-behind =
     和另外 { $count } 个时钟相比，这个慢了 { $off_ms }
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-clock-ahead =
     和另外 { $count } 个时钟相比，这个快了 { $off_ms }
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-clock-behind-one =
     时钟比 { $whose } 的慢 { $off_ms }
     哪个不准就调哪个。
@@ -55,7 +55,7 @@ doctor-clock-of-ahead =
 doctor-clock-of-behind =
     { $whose } 的时钟慢了 { $off_ms }
     告诉对方，或看看你的准不准。
-doctor-port-open = torTalk 在端口 { $port } 等待别人
+doctor-port-open = torTalk 正在监听端口 { $port }
 doctor-port-free = 端口 { $port } 空闲
 doctor-port-in-use = 端口 { $port } 已被占用，所以 torTalk 用另一个
 doctor-port-taken =
@@ -65,12 +65,12 @@ doctor-port-unusable =
     torTalk 无法使用端口 { $port }
     请在设置里选另一个。
 doctor-interfaces-unknown =
-    无法列出这台电脑的网络
+    无法列出网络接口
     { $error }
 doctor-interface-missing =
-    网络 { $name } 不在
-    请连上它，或在设置里选另一个。
-doctor-interfaces-used = 正在使用的网络：{ $names }
+    网络接口 { $name } 不可用
+    请连接它，或在设置中选择其他接口。
+doctor-interfaces-used = 正在使用的网络接口：{ $names }
 doctor-interfaces-none =
     这台电脑没有连上任何网络
     请连上一个。
@@ -79,54 +79,54 @@ doctor-interfaces-virtual =
     请连上别的网络，或在设置里选它。
 doctor-firewall-lets = 这台电脑能连上自己
 doctor-firewall-on =
-    这台电脑上的 { $name } 只放行被允许的连接
-    要让别人连进来，请运行：{ $command }
+    防火墙 { $name } 已开启，可能阻止入站连接
+    要允许 torTalk，请运行：{ $command }
 doctor-firewall-blocks =
-    这台电脑自己的防火墙挡住了端口 { $port }
-    请放行进来的 TCP 端口 { $port }。
+    这台电脑的防火墙阻止了端口 { $port }
+    请允许 TCP 端口 { $port } 的入站连接。
 doctor-firewall-keeps-in =
-    这台电脑自己的防火墙不让任何东西发往 { $address }
-    请放行出去的 TCP。
-doctor-hidden = 你选择了不让任何人看到你
-doctor-discovery-off = 没有在找人，只尝试设置里的地址
-doctor-multicast-works = 这台电脑上没有什么妨碍大家互相找到
+    这台电脑的防火墙阻止了到 { $address } 的出站连接
+    请允许出站 TCP 连接。
+doctor-hidden = 你的可见性设为“没有人”
+doctor-discovery-off = 自动发现已关闭：torTalk 只连接设置中的地址
+doctor-multicast-works = 这台电脑没有阻止自动发现
 doctor-multicast-blocked =
-    这台电脑自己的防火墙让大家无法互相找到
-    请放行进出的 UDP 端口 { $port }。
+    这台电脑的防火墙阻止了发现附近的人
+    请允许 UDP 端口 { $port } 的入站和出站流量。
 doctor-multicast-unsent =
-    在 { $interface } 上大家不会自动互相找到
-    请用邀请码添加，或在设置里填写他们的地址。
+    自动发现在 { $interface } 上不可用
+    请用邀请码添加联系人，或在设置中输入对方的 IP 地址。
 doctor-multicast-unheard =
-    另一个程序让大家无法互相找到
-    看看是哪个在用 UDP 端口 { $port }。
+    另一个应用阻止了发现附近的人
+    请检查哪个应用在使用 UDP 端口 { $port }。
 doctor-multicast-lost =
-    { $address } 已连上，但这里大家不会自动互相找到
-    要么是这个网络不允许，要么是对方隐藏了。请在设置里填写别人的地址。
-doctor-neighbour-refuses = 听到了 { $address }，但端口 { $port } 没有回应
+    { $address } 已连接，但自动发现找不到任何人
+    可能是此网络阻止了自动发现，或对方已隐身。请在设置中输入对方的 IP 地址。
+doctor-neighbour-refuses = 已发现 { $address }，但其端口 { $port } 不接受连接
 doctor-neighbour-blocked =
     { $address } 有回应，但端口 { $port } 没有：那边或这边的防火墙挡住了
     请在那边放行进来的 TCP 端口 { $port }，在这边放行出去的 TCP。
 doctor-neighbours-silent =
-    听得到 { $addresses }，但连不上，别人却可以
-    也许那边的防火墙挡住了一切。
+    已发现但无法连接：{ $addresses }。其他设备可以连接
+    这些设备的防火墙可能阻止了所有连接。
 doctor-neighbours-apart =
-    这个网络把设备互相隔开，或者它们的防火墙挡住了一切
-    听得到 { $addresses }，但连不上。请换个网络，比如手机热点，或使用中继。
+    此网络隔离了各设备，或它们的防火墙阻止了所有连接
+    已发现但无法连接：{ $addresses }。请使用其他网络（如手机热点）或中继。
 doctor-neighbours-none =
-    没有听到任何人：这里没有人，或者这个网络让大家无法互相找到
-    你可以在设置里填写某人的地址。
-doctor-neighbours-here = 听到：{ $heard } · 已连上：{ $linked }
-doctor-relays-unknown = 不知道你的中继情况如何
-doctor-safety-on = 防护已开启：不在这个 Wi-Fi 上的都连不上
+    未发现设备：附近没有人，或此网络阻止了自动发现
+    你可以在设置中输入设备的 IP 地址。
+doctor-neighbours-here = 已发现：{ $heard } · 已连接：{ $linked }
+doctor-relays-unknown = 中继状态未知
+doctor-safety-on = 防护已开启：无法访问本地网络以外的地址
 doctor-tor-clock-ahead =
     时钟快了 { $off_ms }，而 Tor 需要准确的时间
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-tor-clock-behind =
     时钟慢了 { $off_ms }，而 Tor 需要准确的时间
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-tor-clock =
     时钟不准，而 Tor 需要准确的时间
-    请把它调准。
+    请设置正确的日期和时间。
 doctor-tor-no-network =
     Tor 找不到网络
     请把这台电脑连上一个。
@@ -140,29 +140,29 @@ doctor-tor-transport-unknown =
     缺少你的网桥需要的程序
     请安装用于 { $name } 的程序。
 doctor-tor-missing-here =
-    这台电脑上没有 Tor
+    未安装 Tor
     可以在这里获取：{ $page }
 doctor-tor-other-program =
-    Tor 的位置 { $socks } 上是另一个程序
-    请关掉它，然后启动 Tor。
+    在 { $socks } 监听的程序不是 Tor
+    请退出该程序并启动 Tor。
 doctor-tor-silent =
     Tor 在 { $socks } 上没有回应
     请启动它。
 doctor-tor-unproved =
-    还没有通过 { $socks } 上的 Tor 连上过任何地方，它也不说明自己能不能用
-    请添加一个中继，或让 torTalk 使用 Tor 的控制端口。
+    尚未通过 { $socks } 的 Tor 成功连接，且 Tor 未报告状态
+    请添加中继，或允许 torTalk 访问 Tor 的控制端口。
 doctor-tor-fails =
     Tor 没有进展
     { $error }
 doctor-tor-folder =
-    另一个程序正在使用这个 torTalk 的 Tor
-    请关掉它。
+    另一个程序正在使用此个人资料的 Tor 实例
+    请退出该程序。
 doctor-tor-settings =
     按现在的设置，Tor 不能用
     { $error }
-doctor-tor-unknown = Tor 不能用
-doctor-tor-works = Tor 能用
-doctor-tor-starting = Tor 正在准备：{ $percent } %
+doctor-tor-unknown = Tor 无法工作
+doctor-tor-works = Tor 已连接
+doctor-tor-starting = 正在连接 Tor：{ $percent } %
 doctor-network-not-trusted =
     防护已开启，所以不会在 { $interface } 上找人
     如果这是你自己或朋友的网络，可以信任它。
@@ -170,7 +170,7 @@ doctor-local-relay =
     { $url } 在某个本地网络里，Tor 到不了那里
     请信任它所在的网络，或使用互联网上的中继。
 doctor-tor-missing =
-    这台电脑上没有 Tor
+    未安装 Tor
     请安装：{ $command }
 doctor-setting-unusable =
     有一项设置无法使用

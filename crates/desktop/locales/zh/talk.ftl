@@ -1,33 +1,33 @@
 # model-translated
 
-talk-here = 现在就在这里
-talk-away-friends = 不在 · 消息会等待对方或共同联系人出现
-talk-away-relay = 不在 · 中继替你保管消息
-talk-away-relay-untried = 不在 · torTalk 会尝试对方的中继
-talk-away-relay-failed = 不在 · 无法使用对方的中继
+talk-here = 已连接
+talk-away-friends = 未连接 · 消息会等待对方或共同联系人出现
+talk-away-relay = 未连接 · 消息将发往对方的中继
+talk-away-relay-untried = 未连接 · torTalk 会尝试对方的中继
+talk-away-relay-failed = 未连接 · 无法使用对方的中继
 talk-relay-plain = { $name } 的中继（{ $address }）未加密，因此不会使用。消息只能直接送达或经联系人转交。
 talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
 talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
 talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试；你们在同一网络时消息也能送达。
-talk-not-accepted = 还没有接受
-talk-moved = 换了新密钥：请核对数字
+talk-not-accepted = 联系人请求待接受
+talk-moved = 安全码已更改：请重新验证
 talk-claimed = 还有别人自称是这个人：打电话问问
 talk-blocked = 已屏蔽 · 收不到对方的消息
-talk-verified = 你已确认这就是 { $name }
+talk-verified = { $name } 已验证
 talk-other-name = 你的列表里已经有 { $wanted }，所以这里叫 { $name }
 talk-asked-again = { $count ->
    *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。换了新设备或恢复了备份时会这样。如果 { $name } 没有换设备，请当面问一问：密钥可能在别人手里。
 }
 talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满这块磁盘。屏蔽对方就不会再这样。
-talk-given-up = { $name } 已放弃这个密钥。再用它写信的是别人。
+talk-given-up = { $name } 已撤销其密钥。仍在使用该密钥的是其他人。
 
 talk-safety-off = 防护已关闭 · 中继能看到你的 IP 地址
 talk-safety-idle = 防护已关闭
-talk-safety-starting = 防护已开启 · Tor 准备好之前什么都不会发出
-talk-safety-on = 防护已开启 · 中继看不到你在哪里
+talk-safety-starting = 防护已开启 · Tor 就绪前暂停发送
+talk-safety-on = 防护已开启 · 对中继隐藏 IP 地址
 talk-safety-local = Tor 未连接 · 仅限本地网络
 talk-safety-failed = Tor 未连接 · 不发送任何内容
-talk-away-no-tor = 不在 · Tor 能用之前什么都不会发出
+talk-away-no-tor = 未连接 · 消息将等待 Tor 连接
 talk-safety-turning-on = 防护还没开启
 talk-safety-turning-off = 防护正在关闭
 
@@ -36,9 +36,9 @@ talk-search-above = 上一个
 talk-search-below = 下一个
 talk-search-close = 结束搜索
 talk-hits = 第 { $at } 个，共 { $count } 个
-talk-no-hits = 什么都没找到
+talk-no-hits = 无结果
 
-talk-is-it = 这真的是 { $name } 吗？
+talk-is-it = 验证 { $name }
 talk-rename = 重命名
 talk-mute = 静音
 talk-unmute = 取消静音
@@ -50,13 +50,13 @@ talk-new = 新消息
 talk-missing = { $count ->
    *[other] 这条之前还有 { $count } 条消息没到
 }
-talk-late = { $written } 写，{ $came } 到
+talk-late = { $written } 发送，{ $came } 收到
 talk-newer-version = 要用更新版本的 torTalk 才能看这条消息
-talk-asked-them = 你请 { $name } 做你的联系人
-talk-asked-me = { $name } 想加你为联系人
+talk-asked-them = 你向 { $name } 发送了联系人请求
+talk-asked-me = { $name } 向你发送了联系人请求
 talk-you = 你
 talk-said = { $name }：{ $text }，{ $time }
-talk-nothing = 给 { $name } 写第一句话吧
+talk-nothing = 与 { $name } 暂无消息
 talk-nothing-accepted = { $name } 还没有接受。你写的消息会在对方接受后马上发出。
 
 talk-down = { $count ->
@@ -102,7 +102,7 @@ talk-stopped = 已停止
 talk-not-sent = 没有发出
 talk-not-sent-long = 太长了，发不出去
 
-talk-where = 我的消息到哪了？
+talk-where = 送达详情
 talk-step-wrote = 你写好了
 talk-step-took = { $name } 带上了它
 talk-step-somebody = 附近有人带上了它
@@ -123,32 +123,32 @@ talk-next-confirm = { $name } 的设备还没有确认收到
 talk-next-relay = { $name } 还没有来取
 talk-next-read = 还不知道 { $name } 有没有看
 
-talk-stop = 停止发送
-talk-stop-late = 已经带着它的人，仍可能把它送到。
+talk-stop = 取消发送
+talk-stop-late = 已转交的副本仍可能送达。
 talk-again = 重新发送
 talk-shorten = 改短后重新发送
 talk-forget = 删除这条消息
 
 talk-copy = 复制
 talk-copy-marked = 复制选中的内容
-talk-where-short = 它在哪里？
+talk-where-short = 送达详情
 
-talk-link = 要打开这个网页吗？
+talk-link = 打开此链接？
 talk-link-host = 它通往 { $host }
 talk-link-open-net = 浏览器会通过互联网打开它，torTalk 在那里不能替你隐藏什么。
 talk-link-doubt = 这个名字里有些字母和别的字母很像，请仔细看清楚。
 talk-link-open = 在浏览器中打开
-talk-link-copy = 复制网址
+talk-link-copy = 复制链接
 
-talk-choose = 选一个聊天
+talk-choose = 选择聊天
 talk-choose-hint = 或者跟附近的人打个招呼。
-talk-choose-alone = 从列表中选择一个对话。
-talk-empty = 这里还没有人
+talk-choose-alone = 你的聊天列在侧边栏中。
+talk-empty = 暂无联系人
 talk-empty-hint =
-    同一个 Wi-Fi 上用 torTalk 的人会自动出现。
+    同一网络上使用 torTalk 的人会自动出现。
     其他人可以用邀请码添加。
-talk-add = 添加朋友
-talk-why-nobody = 为什么我看不到人？
+talk-add = 添加联系人
+talk-why-nobody = 网络诊断
 talk-empty-nearby = 附近有人
 talk-empty-nearby-hint = 从列表中选一个人打个招呼。
 talk-empty-request = 你有一个联系人请求

@@ -53,9 +53,9 @@ fn what_was_found_is_said_in_the_language_of_the_window() {
     for words in [
         "Auf dieser Festplatte sind nur noch 3 MB frei",
         "Schaff etwas Platz.",
-        "Die Uhr von Bob geht 3 Stunden vor",
+        "Die Systemuhr von Bob geht 3 Stunden vor",
         "https://a.example:1",
-        "Dort läuft gerade kein Relay",
+        "Unter dieser Adresse läuft kein Relay",
         "A line in English",
     ] {
         assert!(says(&window, words), "{words}");
