@@ -33,6 +33,18 @@ const CRATES: &[Layers] = &[
         shared: None,
     },
     Layers {
+        folder: "crates/desktop/src/",
+        parts: &["state", "backend", "window", "machine", "app", "shell", "start"],
+        joining: &["lib", "main"],
+        shared: None,
+    },
+    Layers {
+        folder: "crates/desktop/src/window/",
+        parts: &["people", "settings", "talk", "side", "quick"],
+        joining: &["access"],
+        shared: None,
+    },
+    Layers {
         folder: "conformance/src/",
         parts: &["cases", "runner", "report", "nulls"],
         joining: &["lib", "main"],
@@ -66,8 +78,11 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
 
 impl Layers {
     fn check_imports(&self, files: &[File<'_>], report: &mut Report) {
+        // The folder may be a module below the crate's root.
+        let inner = self.folder.split_once("/src/").map_or("", |(_, inner)| inner);
+        let root = format!("crate::{}", inner.replace('/', "::"));
         for File { path, module, source } in files {
-            for (line, part) in named_from_the_root(source, module.len()) {
+            for (line, part) in named_from_the_root(source, &root, module.len()) {
                 // The shared type is imported from where the parts are joined.
                 if self.parts.contains(&&*part) && self.height(&part) > self.height(module[0]) {
                     let why = format!("{part} is built on this; move what both need below them");
@@ -133,9 +148,9 @@ fn members_used<'a>(source: &'a Source<'_>, name: &str) -> Vec<(usize, &'a str)>
 
 /// What a file names of the crate's root outside its tests, with the line. It lies `depth` modules
 /// below that root.
-fn named_from_the_root(source: &Source<'_>, depth: usize) -> BTreeSet<(usize, String)> {
+fn named_from_the_root(source: &Source<'_>, root: &str, depth: usize) -> BTreeSet<(usize, String)> {
     let (imports, tests) = (source.imports(), source.test_regions());
-    let roots = ["crate::".to_owned(), "super::".repeat(depth)];
+    let roots = [root.to_owned(), "super::".repeat(depth)];
     let imported = imports.iter().map(|(at, path)| (*at, path.as_str()));
     let written_out = source.words().map(|(at, _)| (at, &source.code[at..]));
     imported

@@ -364,6 +364,9 @@ fn a_part_imports_none_that_is_built_on_it() {
         ("crates/mesh/src/links.rs", "use super::relays::Relays;", "relays"),
         ("crates/mesh/src/links/a.rs", "use super::super::relays;", "relays"),
         ("crates/cli/src/chat.rs", "use crate::commands::run;", "commands"),
+        ("crates/desktop/src/machine.rs", "use crate::app::Options;", "app"),
+        ("crates/desktop/src/window/safety.rs", "use super::settings::answer;", "settings"),
+        ("crates/desktop/src/window/settings/a.rs", "use crate::window::side::flow;", "side"),
         ("conformance/src/stage.rs", "use crate::cases::letters;", "cases"),
     ] {
         one(layers::check, &[(at, up)], at, part);
