@@ -97,23 +97,25 @@ impl fmt::Display for Sentence<'_> {
             Self::Stopped => f.write_str("Stopped"),
 
             Self::Wrote => f.write_str("You wrote it"),
-            Self::Took(carrier) => write!(f, "{} took it along", safe(carrier)),
-            Self::SomebodyTook => f.write_str("Somebody nearby took it along"),
-            Self::OthersTook(n) => write!(f, "{n} others took it along"),
+            Self::Took(carrier) => write!(f, "Handed to {} for delivery", safe(carrier)),
+            Self::SomebodyTook => f.write_str("Handed to someone nearby for delivery"),
+            Self::OthersTook(n) => write!(f, "Handed to {n} others for delivery"),
             Self::Reached(name) => write!(f, "{}'s device took it", safe(name)),
-            Self::RelayHas => f.write_str("The relay confirmed it, signed"),
-            Self::AnotherRelayHas => f.write_str("Another relay confirmed it, signed"),
+            Self::RelayHas => f.write_str("Stored at the relay (signed confirmation)"),
+            Self::AnotherRelayHas => f.write_str("Stored at another relay (signed confirmation)"),
             Self::NoRoom(name) => {
-                write!(f, "The relay takes nothing more for {} now", safe(name))
+                write!(f, "The relay has no room for messages to {} now", safe(name))
             }
             Self::YouStopped => f.write_str("Sending was stopped"),
             Self::GaveUp(name) => write!(f, "No word from {} in 90 days", safe(name)),
 
-            Self::NobodyYet => f.write_str("Nobody has taken it along yet"),
+            Self::NobodyYet => f.write_str("Not handed to anyone yet"),
             Self::NeedsDevice(name) => {
-                write!(f, "It leaves when {}'s device is heard of again", safe(name))
+                write!(f, "Will be sent when {}'s device is reachable again", safe(name))
             }
-            Self::NeedsYes(name) => write!(f, "It leaves when {} has accepted you", safe(name)),
+            Self::NeedsYes(name) => {
+                write!(f, "Will be sent when {} accepts your request", safe(name))
+            }
             Self::NotMet(carrier, name) => {
                 write!(f, "{} has not met {} yet", safe(carrier), safe(name))
             }
@@ -122,7 +124,7 @@ impl fmt::Display for Sentence<'_> {
                 write!(f, "{}'s device has not confirmed it yet", safe(name))
             }
             Self::NotPickedUp(name) => write!(f, "{} has not picked it up yet", safe(name)),
-            Self::NotRead(name) => write!(f, "No word yet that {} read it", safe(name)),
+            Self::NotRead(name) => write!(f, "No read receipt from {} yet", safe(name)),
         }
     }
 }
@@ -191,17 +193,17 @@ pub fn is_final(state: &str) -> bool {
 /// is nothing to say: those that cannot be sealed yet are not counted.
 pub fn waiting(count: u64) -> String {
     match count {
-        1 => "One of yours is only on this computer yet.".to_owned(),
-        n => format!("{n} of yours are only on this computer yet."),
+        1 => "One of your messages has not left this computer yet.".to_owned(),
+        n => format!("{n} of your messages have not left this computer yet."),
     }
 }
 
 /// How many messages this computer takes along for others.
 pub fn carried(count: u64) -> String {
     match count {
-        0 => "You carry nothing for others".to_owned(),
-        1 => "You carry one message for others".to_owned(),
-        n => format!("You carry {n} messages for others"),
+        0 => "You are not carrying any messages for others".to_owned(),
+        1 => "You are carrying one message for others".to_owned(),
+        n => format!("You are carrying {n} messages for others"),
     }
 }
 

@@ -263,12 +263,12 @@ settings-network-strangers = { $count ->
 }
 settings-network-relays = { $up } of { $all } connected
 settings-network-carried = { $count ->
-    [0] You carry nothing for others
-    [one] You carry one message for others
-   *[other] You carry { $count } messages for others
+    [0] You are not carrying any messages for others
+    [one] You are carrying one message for others
+   *[other] You are carrying { $count } messages for others
 }
 settings-network-waiting = { $count ->
-    [0] All of yours are on their way or there.
-    [one] One of yours is only on this computer yet.
-   *[other] { $count } of yours are only on this computer yet.
+    [0] All your messages have left this computer.
+    [one] One of your messages has not left this computer yet.
+   *[other] { $count } of your messages have not left this computer yet.
 }

@@ -124,27 +124,27 @@ talk-not-sent-long = Too long to send
 # Delivery details: the steps that a message has completed.
 talk-where = Delivery details
 talk-step-wrote = You wrote it
-talk-step-took = { $name } took it along
-talk-step-somebody = Somebody nearby took it along
+talk-step-took = Handed to { $name } for delivery
+talk-step-somebody = Handed to someone nearby for delivery
 # Summarises the carriers after the first three.
-talk-step-others = { $count } others took it along
+talk-step-others = Handed to { $count } others for delivery
 talk-step-reached = { $name }'s device took it
-talk-step-relay = The relay confirmed it, signed
-talk-step-relay-too = Another relay confirmed it, signed
-talk-step-no-room = The relay takes nothing more for { $name } now
+talk-step-relay = Stored at the relay (signed confirmation)
+talk-step-relay-too = Stored at another relay (signed confirmation)
+talk-step-no-room = The relay has no room for messages to { $name } now
 talk-step-stopped = Sending was stopped
 talk-step-gave-up = No word from { $name } in 90 days
 
 # Last line of the delivery details: the step that is still pending.
-talk-next-nobody = Nobody has taken it along yet
-talk-next-key = It leaves when { $name }'s device is heard of again
-talk-next-accept = It leaves when { $name } has accepted you
+talk-next-nobody = Not handed to anyone yet
+talk-next-key = Will be sent when { $name }'s device is reachable again
+talk-next-accept = Will be sent when { $name } accepts your request
 talk-next-met = { $carrier } has not met { $name } yet
 talk-next-met-nobody = None of them has met { $name } yet
 talk-next-confirm = { $name }'s device has not confirmed it yet
 talk-next-relay = { $name } has not picked it up yet
 # The recipient may have turned read receipts off, so do not say "unread".
-talk-next-read = No word yet that { $name } read it
+talk-next-read = No read receipt from { $name } yet
 
 talk-stop = Cancel sending
 # Shown below talk-stop when a carrier or relay already has the message.

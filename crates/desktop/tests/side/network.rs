@@ -25,7 +25,7 @@ fn the_answer_stands_first_and_what_to_do_below_it() {
     let answer = top("This Wi-Fi keeps devices apart");
     assert!(answer < top("Open a hotspot"));
     assert!(top("Open a hotspot") < top("Links come in on port 45454"));
-    assert!(says(&window, "You carry 12 messages for others"));
+    assert!(says(&window, "You are carrying 12 messages for others"));
     click(&mut window, "Check again");
     assert_eq!(window.state().orders.last(), Some(&Order::Examine));
     assert!(says(&window, "Checking…"));

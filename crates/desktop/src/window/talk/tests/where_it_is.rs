@@ -32,10 +32,10 @@ fn the_card_says_who_did_what_and_what_comes_next() {
         &window,
         &[
             "You wrote it",
-            &format!("\u{2068}Carol\u{2069} took it along, {time}"),
-            "Somebody nearby took it along",
-            "The relay confirmed it, signed",
-            "No word yet that",
+            &format!("Handed to \u{2068}Carol\u{2069} for delivery, {time}"),
+            "Handed to someone nearby for delivery",
+            "Stored at the relay (signed confirmation)",
+            "No read receipt",
         ],
     );
     press(&mut window, Modifiers::NONE, Key::Escape);
@@ -46,11 +46,11 @@ fn the_card_says_who_did_what_and_what_comes_next() {
 #[test]
 fn every_state_is_said_in_words() {
     for (state, kind, note, next) in [
-        ("queued", None, "Waiting for", "Nobody has taken it along yet"),
-        ("waiting for key", None, "Waiting for", "heard of again"),
+        ("queued", None, "Waiting for", "Not handed to anyone yet"),
+        ("waiting for key", None, "Waiting for", "reachable again"),
         ("handed", Some("handed"), "With somebody", "None of them has met"),
         ("at relay", Some("at_relay"), "At the relay", "has not picked it up yet"),
-        ("delivered", Some("delivered"), "On \u{2068}Bob", "No word yet"),
+        ("delivered", Some("delivered"), "On \u{2068}Bob", "No read receipt"),
         ("read", Some("read"), "has read it", "has read it"),
         ("not confirmed", Some("gave_up"), "No word from", "in 90 days"),
         ("cancelled", Some("cancelled"), "Stopped", "Sending was stopped"),
@@ -83,6 +83,9 @@ fn many_carriers_are_counted() {
     let steps = names.iter().map(|name| evidence("handed", Some(name), 5)).collect();
     let mut window = sent("handed", steps);
     click(&mut window, "With \u{2068}Ann\u{2069} and \u{2068}4\u{2069} others");
-    says(&window, &["Cleo\u{2069} took", "2\u{2069} others took it along", "None of them has met"]);
-    assert_eq!(place(&window, "Dan\u{2069} took"), None);
+    says(
+        &window,
+        &["Cleo\u{2069} for delivery", "2\u{2069} others for delivery", "None of them has met"],
+    );
+    assert_eq!(place(&window, "Dan\u{2069} for delivery"), None);
 }
