@@ -123,6 +123,10 @@ fn used_command() -> Option<String> {
     texts.find(|argument| command.find_subcommand(argument).is_some())
 }
 
+/// Log targets of the crates that make up a node.
+const NODE_CRATES: [&str; 5] =
+    ["tortalk_node", "tortalk_engine", "tortalk_profile", "tortalk_net", "tortalk_discovery"];
+
 /// Shows what the libraries log on standard error: warnings while a node runs,
 /// nothing in other commands, more with each `-v`.
 fn log(global: &Global, runs: bool) {
@@ -132,12 +136,13 @@ fn log(global: &Global, runs: bool) {
         ColorChoice::Never => false,
         ColorChoice::Auto => std::io::stderr().is_terminal(),
     };
+    let node_at = |level| NODE_CRATES.map(|name| format!("{name}={level}")).join(",");
     let level = match (verbose, runs) {
-        (0, false) => "off",
-        (0, true) => "tortalk_node=warn",
-        (1, _) => "tortalk_node=info",
-        (2, _) => "tortalk_node=debug,info",
-        _ => "trace",
+        (0, false) => "off".to_owned(),
+        (0, true) => node_at("warn"),
+        (1, _) => node_at("info"),
+        (2, _) => node_at("debug") + ",info",
+        _ => "trace".to_owned(),
     };
     tracing_subscriber::fmt()
         .with_env_filter(EnvFilter::new(level))

@@ -31,6 +31,7 @@ pub mod mailbox_owner;
 pub mod mailbox_proof;
 pub mod message;
 pub mod name;
+pub mod onion_name;
 pub mod recovery;
 pub mod relay;
 pub mod relay_proof;

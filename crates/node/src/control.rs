@@ -20,16 +20,11 @@
 //! [`tortalk_mesh::DeliveryState::word`].
 
 pub mod client;
-pub mod event;
 pub mod lines;
 #[cfg(unix)]
 pub mod path;
-pub mod protocol;
 pub mod server;
 mod socket;
 
-/// The name of the socket in the profile's folder.
-pub const SOCKET_FILE: &str = "control.sock";
-
-/// The longest request line, its newline not counted.
-pub const LINE_BYTES_MAX: usize = 1024 * 1024;
+pub use tortalk_api::{LINE_BYTES_MAX, event, protocol};
+pub use tortalk_profile::SOCKET_FILE;

@@ -28,14 +28,12 @@ mod compat;
 pub mod control;
 pub mod discovery;
 mod engine;
-pub mod entropy;
 mod handle;
 mod links;
 pub mod node;
 mod observed;
 mod onions;
 mod outlet;
-pub mod profile;
 mod relays;
 mod safety;
 mod tor_settings;
@@ -51,6 +49,8 @@ pub use tortalk_model::entropy::Entropy;
 /// The longest text that [`control::protocol::Request::Send`] takes.
 pub use tortalk_model::limits::BODY_BYTES_MAX as TEXT_BYTES_MAX;
 pub use tortalk_model::{InstanceId, UnixMillis};
+pub use tortalk_profile as profile;
+pub use tortalk_profile::entropy;
 pub use tortalk_settings::{
     Encoding, HostPort, RELAYS_MAX, RelayUrl, SETTINGS_FILE, Scheme, Settings, Visibility,
 };

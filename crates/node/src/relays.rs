@@ -62,7 +62,7 @@ use crate::links::WAITING_BYTES_MAX;
 use apart::Asked;
 pub(crate) use dial::Dialler;
 use own::Pinning;
-pub(crate) use own::{OwnRelay, authority, check_onions, has_onion, own_relays, ways};
+pub(crate) use own::{OwnRelay, authority, has_onion, own_relays, ways};
 pub(crate) use places::Places;
 pub(crate) use reasons::Reasons;
 use target::Target;

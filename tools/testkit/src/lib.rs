@@ -12,6 +12,7 @@
 //! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`started`]: programs that not every machine has; [`resident_bytes`]: what one takes
 //! - [`holds`]: whether some bytes are anywhere in others
+//! - [`secret_search`]: finds a secret in a directory, in any common encoding
 //! - [`hex`]: bytes as lower-case hexadecimal text and back
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
@@ -23,6 +24,7 @@ pub mod hex;
 mod memory;
 mod programs;
 mod search;
+pub mod secret_search;
 mod seeded;
 pub mod tor_network;
 pub mod vectors;

@@ -71,7 +71,7 @@ impl Engine {
         let state = self.around.relay_states.get(&relay.key()).copied();
         let failed = state.is_some_and(|state| state != RelayState::Up);
         let reason = self.reason(&relay.authority()).filter(|_| failed);
-        ContactRelay { address: where_is(relay), state, reason }
+        ContactRelay::new(where_is(relay), state, reason)
     }
 
     /// A relay of the settings as it stands there.

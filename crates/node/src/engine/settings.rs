@@ -20,7 +20,7 @@ use crate::control::protocol::{
     ErrorKind, RelaySetting, Request, RequestError, Response, SettingsLine, Visible,
 };
 use crate::discovery::interfaces;
-use crate::relays::check_onions;
+use crate::profile::check_onions;
 use crate::tor_settings::tor_options;
 
 /// What a change of the settings is about.

@@ -15,7 +15,6 @@ use super::waits::Waits;
 use super::{Common, Relays, Told, Ways, pin};
 use crate::control::protocol::RelayState;
 use crate::engine::EngineInput;
-use crate::profile::MisspeltOnion;
 
 /// A relay of the settings.
 #[derive(Debug, Clone)]
@@ -158,19 +157,6 @@ async fn pin_own(
         }
         tokio::time::sleep(waits.draw()).await;
     }
-}
-
-/// Refuses settings with a misspelt onion address: whoever mistypes one would wait for a relay
-/// that cannot be.
-///
-/// # Errors
-/// The first of them.
-pub(crate) fn check_onions(settings: &Settings) -> Result<(), MisspeltOnion> {
-    let is_misspelt =
-        |url: &RelayUrl| is_onion(&url.at) && onion_name::to_key(&url.at.host).is_none();
-    let mut urls = settings.all_relays().into_iter().map(|relay| relay.url);
-    let misspelt = urls.find(is_misspelt);
-    misspelt.map_or(Ok(()), |url| Err(MisspeltOnion { url: url.to_string() }))
 }
 
 fn is_onion(at: &HostPort) -> bool {

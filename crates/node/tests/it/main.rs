@@ -4,6 +4,7 @@
 mod control;
 mod copies;
 #[cfg(unix)]
+mod key_change;
 mod onions;
 mod relays;
 mod rubbish;

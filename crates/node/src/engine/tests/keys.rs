@@ -13,10 +13,10 @@ use tortalk_model::limits::{
 };
 use tortalk_model::{ChainId, KeyId, MonoMillis, Nonce, Now};
 use tortalk_seal::{Body, Draft, Recipient, SealingPublic, SignedMessage, seal};
+use tortalk_testkit::secret_search::search;
 use tortalk_wire::{AckResult, CardBytes, EnvelopeBytes, Msg, RefusalReason, StampBytes};
 
 use super::*;
-use crate::profile::tests::search::search;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 

@@ -1,0 +1,42 @@
+//! Deprecated items that released programs may use.
+
+use std::sync::PoisonError;
+
+use tortalk_model::entropy::Entropy;
+
+use super::error::PassphraseError;
+use super::identity_file::{IdentityFile, Protection};
+use super::passphrase::{Argon2Cost, Passphrase};
+use super::{Profile, files, key_change};
+
+impl Profile {
+    /// Sets, changes or (with `None`) removes the passphrase.
+    ///
+    /// [`Profile::key`] cannot change behind a shared reference, so the profile is re-encrypted
+    /// later: when it is next opened, or when a node is started on it.
+    ///
+    /// # Errors
+    /// When the identity file cannot be replaced. The old passphrase applies then.
+    #[deprecated(note = "use `replace_passphrase`, which re-encrypts the profile at once")]
+    pub fn set_passphrase(
+        &self,
+        new: Option<&Passphrase>,
+        cost: Argon2Cost,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), PassphraseError> {
+        let mut current = self.protection.lock().unwrap_or_else(PoisonError::into_inner);
+        let protection = Protection::new(new, cost, entropy);
+        let file = IdentityFile::new(&self.key, &self.secrets, &protection, entropy);
+        key_change::mark_due(&self.keys, &self.key, entropy)
+            .and_then(|()| files::replace(&self.settings.identity.path, &file.to_bytes()))
+            .map_err(PassphraseError::Write)?;
+        *current = protection;
+        Ok(())
+    }
+}
+
+impl Argon2Cost {
+    /// The former name of [`Self::MIN`].
+    #[deprecated(note = "renamed to `MIN`")]
+    pub const FOR_TESTS: Self = Self::MIN;
+}

@@ -1,0 +1,437 @@
+//! A profile: the folder of one person, and the secrets in it.
+//!
+//! ```text
+//! settings.toml        what the person set (tortalk-settings)
+//! identity.bin         who they are, under the profile key (`identity_file`)
+//! keys/                one file per key, under the profile key (`key_files`)
+//!   intro.mailbox        the mailbox key for strangers
+//!   address.mailbox      in place of that, once the address was renewed
+//!   contact.mailbox      the mailbox key for contacts
+//!   retired-<id>.mailbox an earlier one, used until what was sealed for it is over
+//!   sealing-<id>.seed    one sealing key's seed; left out of backups
+//!   onion.keys           those of the onion service and for others', made with the first use
+//!   recovery.known       what cards say for the day on which the identity is lost (`recovery`)
+//!   moving.person        only while another identity takes this one's place
+//!   seeds.due            how long the clock has said that seeds are due
+//!   key-change.due       only while a change of the profile key is scheduled
+//!   <name>.erasing       no key any more; the next start erases it
+//! notes/               what programs keep for themselves (`notes`), made with the first
+//!   <hash>.note          one note, under the profile key
+//! store.sqlite         contacts and messages (tortalk-store)
+//! store.sqlite.damaged one that was replaced (`repair`)
+//! .<name>.rekey        beside each sealed file while the profile key changes (`key_change`)
+//! control.sock         while a node runs
+//! lock                 one process at a time
+//! creating             only while `create` is at work
+//! ```
+//!
+//! Every file is replaced as a whole: written beside, synced, renamed, and the
+//! folder synced. Keys whose time is over are overwritten before they are removed
+//! (`secure_delete`); in memory they are in the [`Profile`] and in the keyrings that it
+//! made. A folder that `create` did not finish has no `identity.bin`
+//! and is no profile. [`open`] writes nothing but the lock before everything was
+//! read and understood, except to finish a committed change of key or identity. Files
+//! with other names than these are never changed or removed.
+//!
+//! Without a passphrase the profile key stands in `identity.bin` in clear: then
+//! only the permissions of the folder protect it.
+//!
+//! This crate never opens a socket or reads a clock, and never logs a secret.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex};
+
+use tortalk_keys::IdentitySecret;
+use tortalk_mesh::{Keyring, OwnRecovery};
+use tortalk_model::entropy::Entropy;
+use tortalk_model::{DeviceId, StoreId, UnixMillis};
+use tortalk_settings::{SETTINGS_FILE, Settings};
+use tortalk_sqlite::DirLock;
+use tortalk_store::vault::ProfileKey;
+use zeroize::Zeroizing;
+
+use crate::entropy::OsEntropy;
+use expiry_timer::Due;
+use identity_file::{IdentityFile, Protection};
+use key_expiry::{Erasing, Rest};
+use key_files::KeyFiles;
+use mailboxes::{AddressKeys, Mailboxes};
+use notes::Notes;
+use recovery::Moving;
+use sealing::StoredKey;
+use secure_delete::Marked;
+
+mod compat;
+mod create;
+pub mod entropy;
+mod error;
+mod expiry_timer;
+mod files;
+mod identity_file;
+mod key_change;
+mod key_expiry;
+mod key_files;
+mod location;
+mod mailboxes;
+mod notes;
+mod onion_keys;
+mod onion_urls;
+mod passphrase;
+mod recovery;
+mod repair;
+mod reserved;
+pub mod sealing;
+mod secure_delete;
+mod staging;
+
+pub use create::{NewProfile, PersonSeeds, create};
+pub use error::{
+    CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,
+    ReservedPath,
+};
+pub use files::FileError;
+pub use key_change::KeyChangeProgress;
+pub use key_expiry::Erased;
+pub use notes::NoteError;
+pub use onion_keys::OnionKeys;
+pub use onion_urls::check_onions;
+pub use passphrase::{Argon2Cost, Passphrase};
+pub use recovery::{NextPerson, generate_code};
+pub use repair::{RepairError, Salvage};
+pub use tortalk_store::{Count, Salvaged};
+
+/// The name of the socket in the profile's folder.
+pub const SOCKET_FILE: &str = "control.sock";
+/// The database, where the settings name no other place.
+const STORE_FILE: &str = "store.sqlite";
+/// Where `create` notes that it is at work.
+const CREATING_FILE: &str = "creating";
+
+/// An opened profile. The folder is locked until this is dropped.
+pub struct Profile {
+    dir: PathBuf,
+    settings: Settings,
+    key: ProfileKey,
+    /// Behind a mutex because `set_passphrase` takes `&self`.
+    protection: Mutex<Protection>,
+    secrets: Secrets,
+    keys: KeyFiles,
+    mailboxes: Mailboxes,
+    sealing: Vec<StoredKey>,
+    onion: Option<OnionKeys>,
+    recovery: OwnRecovery,
+    erasing: Erasing,
+    _lock: DirLock,
+}
+
+/// What `identity.bin` holds under the profile key.
+struct Secrets {
+    identity: IdentitySecret,
+    device_id: DeviceId,
+    /// The first one; a renewed one is in `contact.mailbox`.
+    deposit_key: Zeroizing<[u8; 32]>,
+    /// The first one; a renewed one is in `address.mailbox`.
+    intro_read_key: Zeroizing<[u8; 32]>,
+    /// The first one; a renewed one is in `contact.mailbox`.
+    contact_read_key: Zeroizing<[u8; 32]>,
+}
+
+/// Opens the profile in `dir`.
+///
+/// A passphrase that is given and not needed is ignored. What is there is not
+/// changed, whatever the outcome: leftovers of an interrupted write are removed
+/// after everything was read. Only an interrupted change of the profile key
+/// ([`Profile::replace_passphrase`]) or of the identity ([`Profile::go_on_as`]) is finished first.
+///
+/// # Errors
+/// The first of: no folder or no profile in it, in use, settings, identity,
+/// passphrase, keys.
+pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, OpenError> {
+    if !is_profile_or_remains(dir) {
+        return Err(OpenError::NotThere { dir: dir.to_owned() });
+    }
+    let lock = DirLock::acquire(dir)?;
+    // req: TOR-07
+    let settings = Settings::load(&dir.join(SETTINGS_FILE))?;
+    check_onions(&settings)?;
+    reserved::check(dir, &settings)?;
+    let identity_path = &settings.identity.path;
+    let Some(bytes) = files::read(identity_path, identity_file::BYTES_MAX)? else {
+        return Err(without_identity(dir, &settings));
+    };
+    let identity_error = |fault| OpenError::Identity { path: identity_path.clone(), fault };
+    let file = IdentityFile::parse(&bytes).map_err(identity_error)?;
+    let (key, protection) = file.unlock(passphrase).map_err(identity_error)?;
+    let keys = KeyFiles::in_profile(dir);
+    let was_committed = key_change::install_files(dir, &settings, &key)?;
+    let secrets = match Moving::read(&keys, &key)? {
+        Some(moving) => {
+            // Released versions began a move without changing the profile key.
+            if !was_committed {
+                key_change::mark_due(&keys, &key, &mut OsEntropy)?;
+            }
+            moving.carry_out(&keys, &key, identity_path, &mut OsEntropy)?.0
+        }
+        None => file.secrets(&key).map_err(identity_error)?,
+    };
+    let first = [&*secrets.deposit_key, &*secrets.contact_read_key];
+    let first_mailbox = keys.read_mailbox(key_files::INTRO, &key)?;
+    let read_key = secrets.intro_read_key.clone();
+    let mut mailboxes = Mailboxes {
+        address: keys
+            .read_address(&key)?
+            .unwrap_or(AddressKeys { mailbox: first_mailbox, read_key }),
+        contact: keys.read_contact(&key, first)?,
+        retired: keys.read_retired(&key)?,
+    };
+    let sealing = keys.read_sealing(&key)?;
+    let onion = OnionKeys::read(&keys, &key)?;
+    let recovery = recovery::read(&keys, &key)?;
+    let mut erasing = Erasing { due: Due::resume(keys.read_due(&key)), rest: Rest::Nothing };
+    key_change::resume_store(&settings, &key)?;
+    key_change::discard_files(dir, &settings, &key);
+    files::remove_quietly(&dir.join(CREATING_FILE));
+    for double in mailboxes.take_doubles() {
+        // One that stays is a double again at the next start.
+        let _stays = keys.mark_retired(&double).and_then(Marked::erase);
+    }
+    if let Err(error) = keys.finish_erasing() {
+        tracing::warn!("{error}");
+        erasing.rest = Rest::Something;
+    }
+    Notes::in_profile(dir).finish_erasing();
+    let mut profile = Profile {
+        dir: dir.to_owned(),
+        settings,
+        key,
+        protection: protection.into(),
+        secrets,
+        keys,
+        mailboxes,
+        sealing,
+        onion,
+        recovery,
+        erasing,
+        _lock: lock,
+    };
+    profile.change_key_if_due()?;
+    Ok(profile)
+}
+
+/// Whether there is a profile in `dir`, whole or damaged.
+pub fn exists(dir: &Path) -> bool {
+    dir.join(identity_file::NAME).exists()
+        || Settings::load(&dir.join(SETTINGS_FILE))
+            .is_ok_and(|settings| settings.identity.path.exists())
+}
+
+/// Whether the profile in `dir` opens with a passphrase only. Reads and does nothing
+/// else: the profile may be in use.
+///
+/// # Errors
+/// The first of: settings, identity.
+pub fn needs_passphrase(dir: &Path) -> Result<bool, OpenError> {
+    Ok(!opens_with(dir, None)?)
+}
+
+/// Whether `passphrase` unlocks the profile in `dir`. Only reads, so the profile may be in use.
+///
+/// # Errors
+/// As [`needs_passphrase`].
+pub fn opens_with(dir: &Path, passphrase: Option<&Passphrase>) -> Result<bool, OpenError> {
+    let path = Settings::load(&dir.join(SETTINGS_FILE))?.identity.path;
+    let Some(bytes) = files::read(&path, identity_file::BYTES_MAX)? else {
+        return Err(OpenError::IdentityMissing { path });
+    };
+    match IdentityFile::parse(&bytes).and_then(|file| file.unlock(passphrase)) {
+        Ok(_) => Ok(true),
+        Err(IdentityFault::NeedsPassphrase | IdentityFault::WrongPassphrase) => Ok(false),
+        Err(fault) => Err(OpenError::Identity { path, fault }),
+    }
+}
+
+/// Sets, changes or (with `None`) removes the passphrase of a profile.
+///
+/// Opens it and calls [`Profile::replace_passphrase`].
+///
+/// # Errors
+/// See [`PassphraseError`].
+pub fn change_passphrase(
+    dir: &Path,
+    old: Option<&Passphrase>,
+    new: Option<&Passphrase>,
+    entropy: &mut dyn Entropy,
+) -> Result<(), PassphraseError> {
+    open(dir, old)?.replace_passphrase(new, Argon2Cost::DEFAULT, entropy, &mut |_| {})
+}
+
+/// The platform's own folder for the profile called `name`, such as
+/// `~/.local/share/torTalk/alice`.
+///
+/// `None` when the system names no home folder, or when `name` is not one plain
+/// folder name.
+pub fn default_dir(name: &str) -> Option<PathBuf> {
+    let plain = !name.is_empty()
+        && !name.starts_with('.')
+        && !name.contains(['/', '\\', ':'])
+        && !name.chars().any(char::is_control);
+    if !plain {
+        return None;
+    }
+    let dirs = directories::BaseDirs::new()?;
+    Some(dirs.data_local_dir().join("torTalk").join(name))
+}
+
+impl Profile {
+    /// The folder.
+    pub fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    /// The settings as they were when the profile was opened.
+    pub const fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// What everything secret in the profile is sealed under.
+    pub const fn key(&self) -> &ProfileKey {
+        &self.key
+    }
+
+    /// The database's file.
+    pub fn store_path(&self) -> &Path {
+        &self.settings.storage.path
+    }
+
+    /// Where the profile lies, for [`tortalk_store::Store::put_place`]: another one after
+    /// it was copied or put back. `None` where the system does not tell.
+    pub fn place(&self) -> Option<Vec<u8>> {
+        location::of(&self.keys.folder().join(key_files::INTRO), self.store_path())
+    }
+
+    /// The secrets as the machine takes them. `store_id` is the database's.
+    ///
+    /// It is built anew at each call: after a rotation the machine gets another.
+    /// Costs about 100 µs per sealing key.
+    pub fn keyring(&self, store_id: StoreId) -> Keyring {
+        Keyring {
+            identity: Arc::new(self.secrets.identity.clone()),
+            device_id: self.secrets.device_id,
+            store_id,
+            intro_mailbox: self.mailboxes.address.mailbox.clone(),
+            contact_mailbox: self.mailboxes.contact.mailbox.clone(),
+            retired_mailboxes: self.mailboxes.retired(),
+            sealing: self.sealing.iter().map(StoredKey::to_sealing_key).collect(),
+            deposit_key: *self.mailboxes.contact.deposit_key,
+            intro_read_key: *self.mailboxes.address.read_key,
+            contact_read_key: *self.mailboxes.contact.read_key,
+            recovery: self.recovery.clone(),
+        }
+    }
+
+    /// Makes a new sealing key where one is due; see [`sealing`].
+    ///
+    /// # Errors
+    /// When the new key's file cannot be written. Nothing has changed then.
+    pub fn rotate_if_due(
+        &mut self,
+        now: UnixMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Result<sealing::Rotation, FileError> {
+        sealing::rotate_if_due(&mut self.sealing, &self.keys, &self.key, now, entropy)
+    }
+
+    /// Makes another mailbox, deposit key, read key and sealing keys for contacts, for when
+    /// somebody is removed from them or blocked. All are on the disk before this returns, and
+    /// in the keyrings that are made from then on.
+    ///
+    /// The old mailbox is used for 44 days more, as one of the keyring's
+    /// `retired_mailboxes`; [`Profile::erase_if_due`] erases it then.
+    ///
+    /// # Errors
+    /// When a file cannot be written. The old secrets go on as long as the profile
+    /// is open; which ones the next start finds is not known then.
+    pub fn renew_contact_secrets(
+        &mut self,
+        now: UnixMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        // Keys of a removal that fails afterwards are new for nothing.
+        sealing::renew_for_contacts(&mut self.sealing, &self.keys, &self.key, now, entropy)?;
+        self.mailboxes.renew(&self.keys, &self.key, now, entropy)
+    }
+
+    /// Makes another mailbox and read key for strangers: who has an address of before reaches
+    /// nobody by it. They are on the disk before this returns.
+    ///
+    /// # Errors
+    /// When their file cannot be written. The old ones go on then.
+    pub fn renew_address(&mut self, entropy: &mut dyn Entropy) -> Result<(), FileError> {
+        self.mailboxes.renew_address(&self.keys, &self.key, entropy)
+    }
+
+    /// The keys of its onion service and for those of contacts. The first call makes them;
+    /// they are on the disk before it returns.
+    ///
+    /// # Errors
+    /// When their file cannot be written.
+    pub fn onion_keys(&mut self, entropy: &mut dyn Entropy) -> Result<&OnionKeys, FileError> {
+        let keys = match self.onion.take() {
+            Some(keys) => keys,
+            None => OnionKeys::make(&self.keys, &self.key, entropy)?,
+        };
+        Ok(self.onion.insert(keys))
+    }
+
+    /// Keeps a note of a program's own, in place of the one that had its name. It is on
+    /// the disk before this returns. An empty one is forgotten.
+    ///
+    /// # Errors
+    /// See [`NoteError`]. A damaged note can be replaced.
+    pub fn keep_note(
+        &self,
+        name: &str,
+        note: &str,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), NoteError> {
+        Notes::in_profile(&self.dir).write(name, note, &self.key, entropy)
+    }
+
+    /// The note of this name; `None` where none is kept.
+    ///
+    /// # Errors
+    /// See [`NoteError`].
+    pub fn note(&self, name: &str) -> Result<Option<String>, NoteError> {
+        Notes::in_profile(&self.dir).read(name, &self.key)
+    }
+}
+
+impl fmt::Debug for Profile {
+    /// The folder only.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Profile({})", self.dir.display())
+    }
+}
+
+/// Whether it is worth to look further: a folder of something else, or one with
+/// nothing but settings, is left without even a lock's file in it.
+fn is_profile_or_remains(dir: &Path) -> bool {
+    [identity_file::NAME, key_files::FOLDER, CREATING_FILE]
+        .iter()
+        .any(|name| dir.join(name).exists())
+}
+
+/// What is wrong with a folder that has no identity.
+fn without_identity(dir: &Path, settings: &Settings) -> OpenError {
+    if dir.join(CREATING_FILE).exists() {
+        OpenError::Unfinished { dir: dir.to_owned() }
+    } else {
+        OpenError::IdentityMissing { path: settings.identity.path.clone() }
+    }
+}
+
+#[cfg(test)]
+mod tests;

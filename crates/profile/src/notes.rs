@@ -1,0 +1,269 @@
+//! The files in `notes/`: what programs keep for themselves, such as drafts.
+//!
+//! ```text
+//! offset  length  field
+//!      0       8  magic      "torTnote"
+//!      8       2  version    2
+//!     10       …  sealed     nonce 24, ciphertext, tag 16, to the end of the file
+//!
+//! opened, of a note                  opened, of a wrapped note
+//!      0    1  kind 1                     0    1  kind 2
+//!      1  2+n  name                       1   32  an earlier profile key
+//!           …  text, UTF-8               33    …  a note file sealed under that key
+//! ```
+//!
+//! Integers are big-endian. A file is named after a keyed hash of the note's name, because
+//! the name of a draft may say who it is for. A key change keeps file names, so a note that
+//! is not under its hash is searched for; its next write renames it.
+//!
+//! In version 1 the sealed bytes are the text alone, with the name as associated data. Such
+//! a note cannot be opened without knowing its name, so a key change wraps it instead.
+
+use std::fs::{self, OpenOptions};
+use std::path::{Path, PathBuf};
+
+use data_encoding::HEXLOWER;
+use tortalk_model::bytes::{Reader, Writer};
+use tortalk_model::entropy::{self, Entropy};
+use tortalk_store::vault::{ProfileKey, SEALED_OVERHEAD};
+use zeroize::Zeroizing;
+
+use super::files::{self, FileError};
+use super::key_files::Fault;
+use super::secure_delete;
+use super::staging::Staged;
+
+/// Notes of one profile.
+const NOTES_MAX: usize = 64;
+/// The longest note, in bytes.
+const NOTE_BYTES_MAX: usize = 256 * 1024;
+/// The longest name of a note.
+const NAME_BYTES_MAX: usize = 64;
+/// The largest file that is read: the longest note, wrapped.
+const FILE_BYTES_MAX: usize = NOTE_BYTES_MAX + 4 * (NAME_BYTES_MAX + SEALED_OVERHEAD);
+
+pub(crate) const FOLDER: &str = "notes";
+const END: &str = ".note";
+const MAGIC: &[u8; 8] = b"torTnote";
+const VERSION: u16 = 2;
+const KIND_NOTE: u8 = 1;
+const KIND_WRAPPED: u8 = 2;
+/// For file names, and for sealing in version 1.
+const PURPOSE: &str = "notes";
+const PURPOSE_VERSION_2: &str = "notes/2";
+
+/// Why a note was not kept or cannot be given. What was there is as it was.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum NoteError {
+    /// The name is none.
+    #[error(
+        "this is no name for a note: use 1 to {NAME_BYTES_MAX} of the letters a to z, digits, \
+         `.`, `_` and `-`"
+    )]
+    Name,
+    /// The note is over the limit.
+    #[error("a note has at most {NOTE_BYTES_MAX} bytes and this one {bytes}: keep less in it")]
+    TooLong {
+        /// How long it is.
+        bytes: usize,
+    },
+    /// There is no room for another one.
+    #[error("there are {NOTES_MAX} notes already: empty one that is not needed")]
+    TooMany,
+    /// The file was changed, or is another profile's.
+    #[error("{}: this note is damaged: keep it anew, or put it back from a backup", path.display())]
+    Damaged {
+        /// The file.
+        path: PathBuf,
+    },
+    /// The file was written by a newer torTalk.
+    #[error("{}: this note was written by a newer torTalk: install that one", path.display())]
+    Newer {
+        /// The file.
+        path: PathBuf,
+    },
+    /// The file cannot be read or written.
+    #[error(transparent)]
+    File(#[from] FileError),
+}
+
+/// The folder `notes/` of one profile; it is made with the first note.
+#[derive(Debug, Clone)]
+pub(crate) struct Notes {
+    folder: PathBuf,
+}
+
+impl Notes {
+    pub(crate) fn in_profile(dir: &Path) -> Self {
+        Self { folder: dir.join(FOLDER) }
+    }
+
+    pub(crate) fn folder(&self) -> &Path {
+        &self.folder
+    }
+
+    /// The note of this name; `None` where none is kept.
+    pub(crate) fn read(&self, name: &str, key: &ProfileKey) -> Result<Option<String>, NoteError> {
+        let path = self.find(name, key)?;
+        let Some(bytes) = files::read(&path, FILE_BYTES_MAX)? else { return Ok(None) };
+        match decode(&bytes, name, key) {
+            Ok(text) => Ok(Some(text.to_string())),
+            Err(Fault::Newer) => Err(NoteError::Newer { path }),
+            Err(Fault::Damaged) => Err(NoteError::Damaged { path }),
+        }
+    }
+
+    /// Puts a note in the place of the one that was there, and overwrites what that
+    /// leaves on the disk. An empty one is forgotten.
+    pub(crate) fn write(
+        &self,
+        name: &str,
+        note: &str,
+        key: &ProfileKey,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), NoteError> {
+        let path = self.find(name, key)?;
+        if note.is_empty() {
+            return if path.exists() { Ok(secure_delete::mark(&path)?.erase()?) } else { Ok(()) };
+        }
+        if note.len() > NOTE_BYTES_MAX {
+            return Err(NoteError::TooLong { bytes: note.len() });
+        }
+        files::private_folder(&self.folder)?;
+        let old = OpenOptions::new().write(true).open(&path);
+        if old.is_err() && self.paths()?.len() >= NOTES_MAX {
+            return Err(NoteError::TooMany);
+        }
+        let writer = Writer::with_capacity(FILE_BYTES_MAX).u8(KIND_NOTE).bytes16(name.as_bytes());
+        let plaintext = Zeroizing::new(writer.raw(note.as_bytes()).into_vec());
+        files::replace(&path, &encode(&plaintext, key, entropy))?;
+        // It has no name any more, so a crash now leaves its bytes to the system.
+        if let Ok(old) = old
+            && let Err(error) = secure_delete::overwrite(&old)
+        {
+            tracing::debug!(path = %path.display(), %error, "the old note is not overwritten");
+        }
+        let hashed = self.folder.join(file_name(name, key));
+        if path != hashed
+            && let Err(error) = fs::rename(&path, &hashed)
+        {
+            tracing::debug!(path = %path.display(), %error, "a note keeps its old file name");
+        }
+        Ok(())
+    }
+
+    /// Stages every note under the key `new`. Damaged notes are left as they are.
+    pub(crate) fn stage_all(
+        &self,
+        old: &ProfileKey,
+        new: &ProfileKey,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        for path in self.paths()? {
+            let Some(bytes) = files::read(&path, FILE_BYTES_MAX)? else { continue };
+            let plaintext = match split(&bytes) {
+                Ok((VERSION, sealed)) => open(sealed, old).ok(),
+                Ok(_) => {
+                    Some(Zeroizing::new([&[KIND_WRAPPED], &old.as_bytes()[..], &bytes].concat()))
+                }
+                Err(_) => None,
+            };
+            let staged = plaintext.map(|plaintext| encode(&plaintext, new, entropy));
+            if let Some(staged) = staged.filter(|staged| staged.len() <= FILE_BYTES_MAX) {
+                Staged::of(&path).write(&staged)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Goes on with erasing that was interrupted. What stays is tried at the next start.
+    pub(crate) fn finish_erasing(&self) {
+        if let Err(error) = secure_delete::finish(&self.folder, is_ours) {
+            tracing::warn!("{error}");
+        }
+    }
+
+    fn paths(&self) -> Result<Vec<PathBuf>, FileError> {
+        let names = files::names_in(&self.folder)?;
+        Ok(names.iter().filter(|name| is_ours(name)).map(|name| self.folder.join(name)).collect())
+    }
+
+    /// The file that holds the note `name`, or the one that a new note gets.
+    fn find(&self, name: &str, key: &ProfileKey) -> Result<PathBuf, NoteError> {
+        let fits =
+            |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"._-".contains(&byte);
+        if !(1..=NAME_BYTES_MAX).contains(&name.len()) || !name.bytes().all(fits) {
+            return Err(NoteError::Name);
+        }
+        let hashed = self.folder.join(file_name(name, key));
+        if !hashed.exists() {
+            for path in self.paths()? {
+                let bytes = files::read(&path, FILE_BYTES_MAX)?;
+                if bytes.is_some_and(|bytes| decode(&bytes, name, key).is_ok()) {
+                    return Ok(path);
+                }
+            }
+        }
+        Ok(hashed)
+    }
+}
+
+/// True for the names that a profile gives to files in `notes/`.
+pub(crate) fn is_ours(name: &str) -> bool {
+    files::is_hex_between(name, "", END)
+}
+
+/// True if `path` is a note file of the current version that is sealed under `key`.
+pub(crate) fn opens(path: &Path, key: &ProfileKey) -> Result<bool, FileError> {
+    let Some(bytes) = files::read(path, FILE_BYTES_MAX)? else { return Ok(false) };
+    Ok(matches!(split(&bytes), Ok((VERSION, sealed)) if open(sealed, key).is_ok()))
+}
+
+fn file_name(name: &str, key: &ProfileKey) -> String {
+    format!("{}{END}", HEXLOWER.encode(&key.tag(PURPOSE, name.as_bytes())))
+}
+
+fn encode(plaintext: &[u8], key: &ProfileKey, entropy: &mut dyn Entropy) -> Vec<u8> {
+    let sealed = key.seal(PURPOSE_VERSION_2, &[], plaintext, entropy::array(entropy));
+    Writer::new().raw(MAGIC).u16(VERSION).raw(&sealed).into_vec()
+}
+
+/// The text in a file, if it holds the note `name`.
+fn decode(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Zeroizing<String>, Fault> {
+    let text = |bytes: &[u8]| match str::from_utf8(bytes) {
+        Ok(text) => Ok(Zeroizing::new(text.to_owned())),
+        Err(_) => Err(Fault::Damaged),
+    };
+    let plaintext = match split(bytes)? {
+        (1, sealed) => {
+            let opened = key.open(PURPOSE, name.as_bytes(), sealed).map_err(|_| Fault::Damaged)?;
+            return text(&Zeroizing::new(opened));
+        }
+        (VERSION, sealed) => open(sealed, key)?,
+        (0, _) => return Err(Fault::Damaged),
+        _ => return Err(Fault::Newer),
+    };
+    let mut reader = Reader::new(&plaintext);
+    match reader.u8("kind")? {
+        KIND_NOTE if reader.bytes16("name", NAME_BYTES_MAX)? == name.as_bytes() => {
+            text(reader.rest())
+        }
+        KIND_WRAPPED => {
+            let earlier = ProfileKey::from_bytes(reader.array("key")?);
+            decode(reader.rest(), name, &earlier)
+        }
+        _ => Err(Fault::Damaged),
+    }
+}
+
+/// The version of a file and its sealed bytes.
+fn split(bytes: &[u8]) -> Result<(u16, &[u8]), Fault> {
+    let rest = bytes.strip_prefix(MAGIC).ok_or(Fault::Damaged)?;
+    let (version, sealed) = rest.split_first_chunk().ok_or(Fault::Damaged)?;
+    Ok((u16::from_be_bytes(*version), sealed))
+}
+
+fn open(sealed: &[u8], key: &ProfileKey) -> Result<Zeroizing<Vec<u8>>, Fault> {
+    key.open(PURPOSE_VERSION_2, &[], sealed).map(Zeroizing::new).map_err(|_| Fault::Damaged)
+}

@@ -1,0 +1,62 @@
+//! The keys with which a node has an onion service, and opens those of its contacts
+//! (spec/tor.md, section 7).
+//!
+//! They are made when they are first needed: most profiles never use Tor. Removing a contact
+//! changes neither (TOR-44).
+//!
+//! ```text
+//! opened, of onion.keys
+//!      0   1  layout 1
+//!      1  32  Ed25519 seed of the service
+//!     33  32  X25519 secret, the client key
+//! ```
+
+use tortalk_model::bytes::Writer;
+use tortalk_model::entropy::{self, Entropy};
+use tortalk_store::vault::ProfileKey;
+use zeroize::Zeroizing;
+
+use super::error::OpenError;
+use super::files::FileError;
+use super::key_files::{Fault, KeyFiles, LAYOUT, ONION, layout, open};
+
+/// Both keys. They go to Tor, and nowhere else.
+#[derive(Clone)]
+pub struct OnionKeys {
+    /// The Ed25519 seed that the service's name comes from.
+    pub service: Zeroizing<[u8; 32]>,
+    /// The X25519 secret that opens the services of contacts.
+    pub client: Zeroizing<[u8; 32]>,
+}
+
+impl OnionKeys {
+    /// Those of a profile, if it has some already.
+    pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
+        files.read_if_there(ONION, |bytes| read(bytes, key))
+    }
+
+    /// New ones, on the disk before this returns.
+    pub(crate) fn make(
+        files: &KeyFiles,
+        key: &ProfileKey,
+        entropy: &mut dyn Entropy,
+    ) -> Result<Self, FileError> {
+        let made = Self {
+            service: Zeroizing::new(entropy::array(entropy)),
+            client: Zeroizing::new(entropy::array(entropy)),
+        };
+        let writer = Writer::with_capacity(128).u8(LAYOUT).raw(&*made.service).raw(&*made.client);
+        // req: TOR-45
+        files.write(ONION, &Zeroizing::new(writer.into_vec()), key, entropy)?;
+        Ok(made)
+    }
+}
+
+fn read(bytes: &[u8], key: &ProfileKey) -> Result<OnionKeys, Fault> {
+    let plaintext = open(bytes, ONION, key)?;
+    let mut reader = layout(&plaintext)?;
+    let service = Zeroizing::new(reader.array("service")?);
+    let client = Zeroizing::new(reader.array("client")?);
+    reader.finish()?;
+    Ok(OnionKeys { service, client })
+}

@@ -1,0 +1,173 @@
+//! Sealing keys and the clock.
+//!
+//! Strangers and contacts get different keys, and contacts one more that ends after two days.
+//! Of each kind a new one is due each seven days, or each day, and whenever the newest is not
+//! valid by the clock as it stands now. Nothing is removed here: a clock that was wrong for
+//! a while costs one key too many and loses none. Each seed has a file of its own,
+//! so that erasing one later ([`Profile::erase_if_due`]) touches no other.
+//!
+//! [`Profile::erase_if_due`]: super::Profile::erase_if_due
+
+use core::time::Duration;
+
+use tortalk_mesh::{Published, SealingKey};
+use tortalk_model::entropy::{self, Entropy};
+use tortalk_model::limits::{
+    DAY_KEY_LIFE, DAY_KEY_ROTATION, SEALING_KEY_LIFE, SEALING_KEY_ROTATION, SEALING_SEED_KEPT,
+};
+use tortalk_model::{KeyId, UnixMillis};
+use tortalk_seal::SealingSecret;
+use tortalk_store::vault::ProfileKey;
+use zeroize::Zeroizing;
+
+use super::files::FileError;
+use super::key_files::KeyFiles;
+
+/// A new key is valid from this long ago: neighbours' clocks are a little
+/// behind, and a key that is not valid yet is of no use to them.
+const BACKDATED: Duration = Duration::from_secs(3600);
+/// What a profile makes.
+const KINDS: [Published; 3] =
+    [Published::ToStrangers, Published::ToContacts, Published::ToContactsForDays];
+
+/// What came of [`super::Profile::rotate_if_due`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Rotation {
+    /// The newest keys are young and valid.
+    NotDue,
+    /// There are new ones; this was made last.
+    Rotated(KeyId),
+}
+
+/// One sealing key as its file holds it.
+pub(crate) struct StoredKey {
+    /// Rises with each key made; the clock may say what it wants.
+    pub(crate) number: u64,
+    pub(crate) key_id: KeyId,
+    pub(crate) not_before: UnixMillis,
+    pub(crate) not_after: UnixMillis,
+    pub(crate) published: Published,
+    /// In a place of its own, so that moving the rest leaves no copy.
+    pub(crate) seed: Box<Zeroizing<[u8; 32]>>,
+}
+
+impl StoredKey {
+    pub(crate) fn new(
+        number: u64,
+        not_before: UnixMillis,
+        not_after: UnixMillis,
+        published: Published,
+        seed: Zeroizing<[u8; 32]>,
+    ) -> Self {
+        let key_id = SealingSecret::from_seed(*seed).key_id();
+        Self { number, key_id, not_before, not_after, published, seed: Box::new(seed) }
+    }
+
+    /// A new key by the clock as it stands.
+    pub(crate) fn made(
+        number: u64,
+        now: UnixMillis,
+        published: Published,
+        entropy: &mut dyn Entropy,
+    ) -> Self {
+        Self::of_seed(number, now, published, Zeroizing::new(entropy::array(entropy)))
+    }
+
+    /// The same of a seed that is there.
+    pub(crate) fn of_seed(
+        number: u64,
+        now: UnixMillis,
+        published: Published,
+        seed: Zeroizing<[u8; 32]>,
+    ) -> Self {
+        let not_before = now.saturating_sub(BACKDATED);
+        // req: SEA-39
+        let not_after = not_before.saturating_add(life(published));
+        Self::new(number, not_before, not_after, published, seed)
+    }
+
+    pub(crate) fn to_sealing_key(&self) -> SealingKey {
+        SealingKey {
+            secret: SealingSecret::from_seed(**self.seed),
+            not_before: self.not_before,
+            not_after: self.not_after,
+            published: self.published,
+        }
+    }
+
+    /// From when on the seed is due to be erased: nothing that was sealed to the
+    /// key is under way any more.
+    pub(crate) fn erased_at(&self) -> UnixMillis {
+        // req: SEA-42
+        self.not_after.saturating_add(SEALING_SEED_KEPT)
+    }
+
+    /// Whether another key is to take this one's place.
+    fn is_due(&self, now: UnixMillis) -> bool {
+        let is_valid = self.not_before <= now && now < self.not_after;
+        let made = self.not_before.saturating_add(BACKDATED);
+        let lasts = match self.published {
+            Published::ToContactsForDays => DAY_KEY_ROTATION,
+            _ => SEALING_KEY_ROTATION,
+        };
+        !is_valid || now >= made.saturating_add(lasts)
+    }
+}
+
+/// How long a key of a kind is valid at most.
+pub(crate) const fn life(published: Published) -> Duration {
+    match published {
+        Published::ToContactsForDays => DAY_KEY_LIFE,
+        _ => SEALING_KEY_LIFE,
+    }
+}
+
+/// Adds keys, first to the disk, where they are due.
+pub(crate) fn rotate_if_due(
+    sealing: &mut Vec<StoredKey>,
+    files: &KeyFiles,
+    key: &ProfileKey,
+    now: UnixMillis,
+    entropy: &mut dyn Entropy,
+) -> Result<Rotation, FileError> {
+    let mut rotation = Rotation::NotDue;
+    for kind in KINDS {
+        let newest = sealing.iter().rev().find(|key| key.published == kind);
+        if newest.is_some_and(|newest| !newest.is_due(now)) {
+            continue;
+        }
+        rotation = Rotation::Rotated(add(sealing, files, key, (kind, now), entropy)?);
+    }
+    Ok(rotation)
+}
+
+/// Makes new keys for contacts, whatever the age of those that there are.
+// req: REQ-26
+pub(crate) fn renew_for_contacts(
+    sealing: &mut Vec<StoredKey>,
+    files: &KeyFiles,
+    key: &ProfileKey,
+    now: UnixMillis,
+    entropy: &mut dyn Entropy,
+) -> Result<(), FileError> {
+    for kind in [Published::ToContacts, Published::ToContactsForDays] {
+        add(sealing, files, key, (kind, now), entropy)?;
+    }
+    Ok(())
+}
+
+fn add(
+    sealing: &mut Vec<StoredKey>,
+    files: &KeyFiles,
+    key: &ProfileKey,
+    (kind, now): (Published, UnixMillis),
+    entropy: &mut dyn Entropy,
+) -> Result<KeyId, FileError> {
+    // req: SEA-38
+    let number = sealing.last().map_or(1, |newest| newest.number.saturating_add(1));
+    let stored = StoredKey::made(number, now, kind, entropy);
+    files.write_sealing(&stored, key, entropy)?;
+    let key_id = stored.key_id;
+    sealing.push(stored);
+    Ok(key_id)
+}
