@@ -26,8 +26,8 @@ impl Profile {
     ) -> Result<(), PassphraseError> {
         let mut current = self.protection.lock().unwrap_or_else(PoisonError::into_inner);
         let protection = Protection::new(new, cost, entropy);
-        let file = IdentityFile::new(&self.key, &self.secrets, &protection, entropy);
-        key_change::mark_due(&self.keys, &self.key, entropy)
+        let file = IdentityFile::new(&self.keys.key, &self.keys.secrets, &protection, entropy);
+        key_change::mark_due(&self.keys.files, &self.keys.key, entropy)
             .and_then(|()| files::replace(&self.settings.identity.path, &file.to_bytes()))
             .map_err(PassphraseError::Write)?;
         *current = protection;

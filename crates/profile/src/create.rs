@@ -9,25 +9,21 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use tortalk_keys::{IdentitySecret, MailboxSecret, name};
-use tortalk_mesh::{OwnRecovery, Published};
+use tortalk_keys::name;
+use tortalk_model::UnixMillis;
 use tortalk_model::entropy::{self, Entropy};
-use tortalk_model::{DeviceId, UnixMillis};
 use tortalk_settings::{SETTINGS_FILE, Settings, TEMPLATE, Value};
 use tortalk_sqlite::{DirLock, LOCK_FILE};
 use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
-use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
+use zeroize::{Zeroize, ZeroizeOnDrop};
 
 use super::error::CreateError;
 use super::files::{self, Created, FileError};
 use super::identity_file::{IdentityFile, Protection};
-use super::key_expiry::Erasing;
 use super::key_files::{self, KeyFiles};
-use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::sealing::StoredKey;
-use super::{CREATING_FILE, Profile, STORE_FILE, Secrets, reserved};
+use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, reserved};
 use crate::entropy::OsEntropy;
 
 /// What a new profile is made of.
@@ -59,7 +55,7 @@ pub struct PersonSeeds {
 
 impl PersonSeeds {
     /// Somebody new.
-    fn random(entropy: &mut dyn Entropy) -> Self {
+    pub(crate) fn random(entropy: &mut dyn Entropy) -> Self {
         Self {
             identity: entropy::array(entropy),
             intro: entropy::array(entropy),
@@ -132,65 +128,17 @@ fn build(
     }
 
     let key = ProfileKey::from_bytes(entropy::array(entropy));
-    let drawn;
-    let person = match new.person {
-        Some(person) => person,
-        None => {
-            drawn = PersonSeeds::random(entropy);
-            &drawn
-        }
-    };
-    let secrets = Secrets {
-        identity: IdentitySecret::from_seed(person.identity),
-        device_id: DeviceId::from_bytes(entropy::array(entropy)),
-        deposit_key: Zeroizing::new(entropy::array(entropy)),
-        intro_read_key: Zeroizing::new(entropy::array(entropy)),
-        contact_read_key: Zeroizing::new(entropy::array(entropy)),
-    };
-    let mailboxes = Mailboxes {
-        address: AddressKeys {
-            mailbox: MailboxSecret::from_seed(person.intro),
-            read_key: secrets.intro_read_key.clone(),
-        },
-        contact: ContactKeys {
-            mailbox: MailboxSecret::from_seed(person.contact),
-            deposit_key: secrets.deposit_key.clone(),
-            read_key: secrets.contact_read_key.clone(),
-        },
-        retired: Vec::new(),
-    };
-    let sealing =
-        vec![StoredKey::of_seed(1, now, Published::ToContacts, Zeroizing::new(person.sealing))];
-
-    let keys = KeyFiles::in_profile(dir);
-    files::private_folder(keys.folder())?;
-    keys.write_mailbox(key_files::INTRO, &mailboxes.address.mailbox, &key, entropy)?;
-    keys.write_mailbox(key_files::CONTACT, &mailboxes.contact.mailbox, &key, entropy)?;
-    for stored in &sealing {
-        keys.write_sealing(stored, &key, entropy)?;
-    }
+    files::private_folder(&dir.join(key_files::FOLDER))?;
+    let keys = KeySet::generate(KeyFiles::in_profile(dir), key, new.person, now, entropy)?;
     work.store = Some(settings.storage.path.clone()).filter(|path| !path.exists());
-    drop(Store::create(&settings.storage.path, key.clone(), Box::new(OsEntropy))?);
+    drop(Store::create(&settings.storage.path, keys.key.clone(), Box::new(OsEntropy))?);
 
     let protection = Protection::new(new.passphrase, new.cost, entropy);
-    let identity = IdentityFile::new(&key, &secrets, &protection, entropy);
+    let identity = IdentityFile::new(&keys.key, &keys.secrets, &protection, entropy);
     files::replace(&settings.identity.path, &identity.to_bytes())?;
     work.done = true;
     files::remove_quietly(&dir.join(CREATING_FILE));
-    Ok(Profile {
-        dir: dir.to_owned(),
-        settings,
-        key,
-        protection: protection.into(),
-        secrets,
-        keys,
-        mailboxes,
-        sealing,
-        onion: None,
-        recovery: OwnRecovery::default(),
-        erasing: Erasing::default(),
-        _lock: lock,
-    })
+    Ok(Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock })
 }
 
 /// A folder with something else in it is not made a profile of.

@@ -101,7 +101,7 @@ impl Profile {
     /// # Errors
     /// When the change was committed and could not be finished.
     pub fn change_key_if_due(&mut self) -> Result<(), OpenError> {
-        if !self.keys.opens(KEY_CHANGE_DUE, &self.key) {
+        if !self.keys.files.opens(KEY_CHANGE_DUE, &self.keys.key) {
             return Ok(());
         }
         match self.change_key(self.protection(), None, &mut OsEntropy, &mut |_| {}) {
@@ -130,29 +130,29 @@ impl Profile {
     ) -> Result<(), Failure> {
         let key = ProfileKey::from_bytes(entropy::array(entropy));
         let identity = Staged::of(&self.settings.identity.path);
-        let file = IdentityFile::new(&key, &self.secrets, &protection, entropy);
+        let file = IdentityFile::new(&key, &self.keys.secrets, &protection, entropy);
         let committed = self.stage_store(&key, progress).and_then(|was_copied| {
-            self.keys.stage_all(&self.key, &key, entropy)?;
-            Notes::in_profile(&self.dir).stage_all(&self.key, &key, entropy)?;
+            self.keys.files.stage_all(&self.keys.key, &key, entropy)?;
+            Notes::in_profile(&self.dir).stage_all(&self.keys.key, &key, entropy)?;
             if let Some(successor) = successor {
-                successor.stage(&self.keys, &key, entropy)?;
+                successor.stage(&self.keys.files, &key, entropy)?;
             }
             identity.write(&file.to_bytes())?;
             Ok((identity.rename()?, was_copied))
         });
         let (replaced, was_copied) = committed.map_err(|error| {
-            discard_files(&self.dir, &self.settings, &self.key);
+            discard_files(&self.dir, &self.settings, &self.keys.key);
             discard_store(&Staged::of(self.store_path()));
             Failure::Unchanged(error)
         })?;
-        (self.key, self.protection) = (key, protection.into());
+        (self.keys.key, self.protection) = (key, protection.into());
 
         replaced
             .finish()
-            .and_then(|()| install_files(&self.dir, &self.settings, &self.key))
+            .and_then(|()| install_files(&self.dir, &self.settings, &self.keys.key))
             .and_then(|_| install_store(&Staged::of(self.store_path())))
             .map_err(|error| Failure::Unfinished(error.into()))?;
-        files::remove_quietly(&self.keys.folder().join(KEY_CHANGE_DUE));
+        files::remove_quietly(&self.keys.files.path(KEY_CHANGE_DUE));
         // A successor starts like a restored copy: it asks contacts for missed messages.
         if !was_copied
             && successor.is_none()
@@ -169,7 +169,7 @@ impl Profile {
         key: &ProfileKey,
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<bool, OpenError> {
-        let mut store = open_store(self.store_path(), &self.key)?;
+        let mut store = open_store(self.store_path(), &self.keys.key)?;
         let was_copied = store.place()?.is_some_and(|place| Some(place) != self.place());
         let staged = Staged::of(self.store_path());
         discard_store(&staged);
@@ -183,7 +183,7 @@ impl Profile {
 
     /// Records the replaced files as the profile's own, or they would look like a restore.
     fn record_place(&self) -> Result<(), StoreError> {
-        let mut store = open_store(self.store_path(), &self.key)?;
+        let mut store = open_store(self.store_path(), &self.keys.key)?;
         let Some(place) = self.place() else { return Ok(()) };
         store.begin()?;
         store.put_place(&place)?;
@@ -256,8 +256,7 @@ fn sync_commit(settings: &Settings) -> Result<(), FileError> {
 /// The staged key files and notes, each with whether it opens with `key`.
 fn staged_files(dir: &Path, key: &ProfileKey) -> Result<Vec<(Staged, bool)>, FileError> {
     let mut all = Vec::new();
-    for (name, staged) in Staged::in_folder(KeyFiles::in_profile(dir).folder(), key_files::is_ours)?
-    {
+    for (name, staged) in Staged::in_folder(&dir.join(key_files::FOLDER), key_files::is_ours)? {
         let bytes = files::read(staged.path(), key_files::BYTES_MAX)?;
         all.push((staged, bytes.is_some_and(|bytes| key_files::open(&bytes, &name, key).is_ok())));
     }

@@ -3,10 +3,10 @@
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{KeyId, MailboxKey, Now};
 
-use super::Profile;
 use super::expiry_timer::{Due, Note};
 use super::files::FileError;
-use super::secure_delete::Marked;
+use super::sealing::StoredKey;
+use super::{EraseError, KeySet};
 
 /// Where the erasing of a profile stands.
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub(crate) enum Rest {
     Something,
 }
 
-/// What [`Profile::erase_if_due`] did.
+/// What [`KeySet::erase_if_due`] did.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 #[must_use = "the machine works with what was erased until it gets another keyring"]
 pub struct Erased {
@@ -48,17 +48,17 @@ impl Erased {
     }
 }
 
-impl Profile {
+impl KeySet {
     /// Looks at the clock and erases what it has said long enough to be due: the
     /// seeds of sealing keys (SEA-43), and mailboxes that were replaced 44 days
     /// ago.
     ///
     /// To be called once a minute: of the time since the last call five minutes
     /// count as running time, at most. What was erased is in no keyring that
-    /// [`Profile::keyring`] makes from then on.
+    /// [`KeySet::keyring`] makes from then on.
     pub fn erase_if_due(&mut self, now: Now, entropy: &mut dyn Entropy) -> Erased {
         let mut erased = Erased::default();
-        if self.erasing.rest == Rest::Something && !erased.note(self.keys.finish_erasing()) {
+        if self.erasing.rest == Rest::Something && !erased.note(self.files.finish_erasing()) {
             self.erasing.rest = Rest::Nothing;
         }
         self.erasing.due.look(&self.sealing, now);
@@ -66,17 +66,17 @@ impl Profile {
         // req: SEA-49
         erased.note(self.note_due(Note::InTime, entropy));
 
-        let Self { keys, sealing, mailboxes, erasing, .. } = self;
+        let Self { files, sealing, mailboxes, erasing, .. } = self;
         let Erasing { due, rest } = erasing;
-        let is_over = |key: &super::StoredKey| due.is_over(key.key_id);
-        let mark = |key: &super::StoredKey| keys.mark_sealing(key.key_id);
-        let gone = erase_each(sealing, is_over, mark, rest, &mut erased);
+        let is_over = |key: &StoredKey| due.is_over(key.key_id);
+        let erase = |key: &StoredKey| files.erase_sealing(key.key_id);
+        let gone = erase_each(sealing, is_over, erase, rest, &mut erased);
         erased.keys.extend(gone.iter().map(|key| key.key_id));
         gone.iter().for_each(|key| due.forget(key.key_id));
 
         let is_over = |retired: &super::mailboxes::Retired| retired.until <= now.wall;
-        let mark = |retired: &super::mailboxes::Retired| keys.mark_retired(retired);
-        let gone = erase_each(&mut mailboxes.retired, is_over, mark, rest, &mut erased);
+        let erase = |retired: &super::mailboxes::Retired| files.erase(&retired.file);
+        let gone = erase_each(&mut mailboxes.retired, is_over, erase, rest, &mut erased);
         erased.mailboxes.extend(gone.iter().map(|retired| retired.mailbox.public()));
         erased.note(self.note_due(Note::InTime, entropy));
         erased
@@ -97,7 +97,7 @@ impl Profile {
 
     fn note_due(&mut self, when: Note, entropy: &mut dyn Entropy) -> Result<(), FileError> {
         let Some(counts) = self.erasing.due.to_note(when) else { return Ok(()) };
-        self.keys.write_due(&counts, &self.key, entropy)?;
+        self.files.write_due(&counts, &self.key, entropy)?;
         self.erasing.due.noted(counts);
         Ok(())
     }
@@ -108,7 +108,7 @@ impl Profile {
 fn erase_each<K>(
     all: &mut Vec<K>,
     is_over: impl Fn(&K) -> bool,
-    mark: impl Fn(&K) -> Result<Marked, FileError>,
+    erase: impl Fn(&K) -> Result<(), EraseError>,
     rest: &mut Rest,
     erased: &mut Erased,
 ) -> Vec<K> {
@@ -119,14 +119,14 @@ fn erase_each<K>(
             at += 1;
             continue;
         }
-        match mark(key) {
-            Ok(marked) => {
+        match erase(key) {
+            Ok(()) => gone.push(all.remove(at)),
+            Err(EraseError::NotWiped(error)) => {
                 gone.push(all.remove(at));
-                if erased.note(marked.erase()) {
-                    *rest = Rest::Something;
-                }
+                erased.note(Err(error));
+                *rest = Rest::Something;
             }
-            Err(error) => {
+            Err(EraseError::NotRemoved(error)) => {
                 erased.note(Err(error));
                 at += 1;
             }

@@ -29,8 +29,8 @@
 //! first ones.
 
 use core::time::Duration;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use tortalk_keys::MailboxSecret;
 use tortalk_mesh::Published;
@@ -43,9 +43,9 @@ use zeroize::Zeroizing;
 use super::error::OpenError;
 use super::expiry_timer::{Counts, NOTED_MAX};
 use super::files::{self, FileError};
+use super::key_store::{DirectoryKeyStore, EraseError, KeyStore};
 use super::mailboxes::{AddressKeys, ContactKeys, Retired};
 use super::sealing::{StoredKey, life};
-use super::secure_delete::{self, Marked};
 use super::staging::Staged;
 
 pub(crate) const INTRO: &str = "intro.mailbox";
@@ -84,9 +84,8 @@ pub(crate) fn is_ours(name: &str) -> bool {
 }
 
 /// The folder `keys/` of one profile.
-#[derive(Debug, Clone)]
 pub(crate) struct KeyFiles {
-    folder: PathBuf,
+    store: Arc<dyn KeyStore>,
 }
 
 /// What is wrong with the bytes of a key's file.
@@ -102,12 +101,16 @@ impl From<LayoutError> for Fault {
 }
 
 impl KeyFiles {
-    pub(crate) fn in_profile(dir: &Path) -> Self {
-        Self { folder: dir.join(FOLDER) }
+    pub(crate) fn new(store: Arc<dyn KeyStore>) -> Self {
+        Self { store }
     }
 
-    pub(crate) fn folder(&self) -> &Path {
-        &self.folder
+    pub(crate) fn in_profile(dir: &Path) -> Self {
+        Self::new(Arc::new(DirectoryKeyStore::new(dir.join(FOLDER))))
+    }
+
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        self.store.path(name)
     }
 
     pub(crate) fn read_mailbox(
@@ -115,8 +118,8 @@ impl KeyFiles {
         name: &str,
         key: &ProfileKey,
     ) -> Result<MailboxSecret, OpenError> {
-        let path = self.folder.join(name);
-        let Some(bytes) = files::read(&path, BYTES_MAX)? else {
+        let path = self.path(name);
+        let Some(bytes) = self.store.read(name, BYTES_MAX)? else {
             return Err(OpenError::KeyMissing { path });
         };
         read_mailbox(&bytes, name, key).map_err(|fault| fault.at(path, Replaceable::No))
@@ -164,8 +167,8 @@ impl KeyFiles {
         key: &ProfileKey,
         first: [&[u8; 32]; 2],
     ) -> Result<ContactKeys, OpenError> {
-        let path = self.folder.join(CONTACT);
-        let Some(bytes) = files::read(&path, BYTES_MAX)? else {
+        let path = self.path(CONTACT);
+        let Some(bytes) = self.store.read(CONTACT, BYTES_MAX)? else {
             return Err(OpenError::KeyMissing { path });
         };
         read_contact(&bytes, key, first).map_err(|fault| fault.at(path, Replaceable::No))
@@ -179,7 +182,6 @@ impl KeyFiles {
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        let path = self.folder.join(CONTACT);
         let plaintext = Zeroizing::new(
             Writer::with_capacity(128)
                 .u8(LAYOUT_RENEWED)
@@ -188,13 +190,7 @@ impl KeyFiles {
                 .raw(&*keys.read_key)
                 .into_vec(),
         );
-        let old = fs::OpenOptions::new().write(true).open(&path);
-        self.write(CONTACT, &plaintext, key, entropy)?;
-        // It has no name any more, so a crash now leaves its bytes to the system.
-        if let Err(error) = old.and_then(|old| secure_delete::overwrite(&old)) {
-            tracing::debug!(path = %path.display(), %error, "the old key is not overwritten");
-        }
-        Ok(())
+        self.store.replace_and_wipe(CONTACT, &encode(VERSION, CONTACT, &plaintext, key, entropy))
     }
 
     /// The mailboxes that were replaced, in the order of their ends.
@@ -240,8 +236,8 @@ impl KeyFiles {
     ) -> Result<Vec<K>, OpenError> {
         let mut keys = Vec::new();
         for name in self.names()?.iter().filter(|name| files::is_hex_between(name, start, end)) {
-            let path = self.folder.join(name);
-            let Some(bytes) = files::read(&path, BYTES_MAX)? else { continue };
+            let path = self.path(name);
+            let Some(bytes) = self.store.read(name, BYTES_MAX)? else { continue };
             keys.push(read(&bytes, name).map_err(|fault| fault.at(path, Replaceable::Yes))?);
         }
         Ok(keys)
@@ -249,7 +245,7 @@ impl KeyFiles {
 
     /// The names of the files that [`is_ours`] accepts.
     pub(crate) fn names(&self) -> Result<Vec<String>, FileError> {
-        Ok(files::names_in(&self.folder)?.into_iter().filter(|name| is_ours(name)).collect())
+        Ok(self.store.names()?.into_iter().filter(|name| is_ours(name)).collect())
     }
 
     /// True if the file exists and is sealed under `key`.
@@ -275,7 +271,7 @@ impl KeyFiles {
                 Ok([&bytes[..HEADER_BYTES], &sealed].concat())
             })?;
             if let Some(bytes) = resealed {
-                Staged::of(&self.folder.join(&name)).write(&bytes)?;
+                Staged::of(&self.path(&name)).write(&bytes)?;
             }
         }
         Ok(())
@@ -289,13 +285,13 @@ impl KeyFiles {
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        Staged::of(&self.folder.join(name)).write(&encode(VERSION, name, plaintext, key, entropy))
+        Staged::of(&self.path(name)).write(&encode(VERSION, name, plaintext, key, entropy))
     }
 
     /// The counts of due seeds. A file that is of no use means that nothing was
     /// counted yet: seeds live longer by that, and none is lost.
     pub(crate) fn read_due(&self, key: &ProfileKey) -> Counts {
-        let Ok(Some(bytes)) = files::read(&self.folder.join(DUE), BYTES_MAX) else {
+        let Ok(Some(bytes)) = self.store.read(DUE, BYTES_MAX) else {
             return Counts::new();
         };
         read_due(&bytes, key).unwrap_or_else(|_| {
@@ -319,19 +315,17 @@ impl KeyFiles {
         self.write(DUE, writer.as_slice(), key, entropy)
     }
 
-    /// From then on the key is none. See [`secure_delete`].
-    pub(crate) fn mark_sealing(&self, key_id: KeyId) -> Result<Marked, FileError> {
-        secure_delete::mark(&self.folder.join(seed_name(key_id)))
+    pub(crate) fn erase(&self, name: &str) -> Result<(), EraseError> {
+        self.store.erase(name)
     }
 
-    /// From then on the mailbox is none.
-    pub(crate) fn mark_retired(&self, retired: &Retired) -> Result<Marked, FileError> {
-        secure_delete::mark(&self.folder.join(&retired.file))
+    pub(crate) fn erase_sealing(&self, key_id: KeyId) -> Result<(), EraseError> {
+        self.erase(&seed_name(key_id))
     }
 
     /// Goes on with erasing that was interrupted.
     pub(crate) fn finish_erasing(&self) -> Result<(), FileError> {
-        secure_delete::finish(&self.folder, is_ours)
+        self.store.finish_erasing()
     }
 
     pub(crate) fn write_sealing(
@@ -360,8 +354,8 @@ impl KeyFiles {
         name: &str,
         read: impl FnOnce(&[u8]) -> Result<K, Fault>,
     ) -> Result<Option<K>, OpenError> {
-        let path = self.folder.join(name);
-        let Some(bytes) = files::read(&path, BYTES_MAX)? else { return Ok(None) };
+        let path = self.path(name);
+        let Some(bytes) = self.store.read(name, BYTES_MAX)? else { return Ok(None) };
         read(&bytes).map(Some).map_err(|fault| fault.at(path, Replaceable::Yes))
     }
 
@@ -383,7 +377,7 @@ impl KeyFiles {
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        files::replace(&self.folder.join(name), &encode(version, name, plaintext, key, entropy))
+        self.store.replace(name, &encode(version, name, plaintext, key, entropy))
     }
 }
 

@@ -36,33 +36,29 @@
 //! Without a passphrase the profile key stands in `identity.bin` in clear: then
 //! only the permissions of the folder protect it.
 //!
+//! [`Profile`] is this directory. Its secrets, with their rotation, expiry and recovery, are a
+//! [`KeySet`], which reaches its files only through the [`KeyStore`] trait. The engine needs
+//! only the key set, so it also runs on hosts without a file system.
+//!
 //! This crate never opens a socket or reads a clock, and never logs a secret.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex};
+use std::sync::Mutex;
 
-use tortalk_keys::IdentitySecret;
-use tortalk_mesh::{Keyring, OwnRecovery};
 use tortalk_model::entropy::Entropy;
-use tortalk_model::{DeviceId, StoreId, UnixMillis};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_sqlite::DirLock;
 use tortalk_store::vault::ProfileKey;
-use zeroize::Zeroizing;
 
-use crate::entropy::OsEntropy;
-use expiry_timer::Due;
+use entropy::OsEntropy;
 use identity_file::{IdentityFile, Protection};
-use key_expiry::{Erasing, Rest};
 use key_files::KeyFiles;
-use mailboxes::{AddressKeys, Mailboxes};
+use key_set::Secrets;
 use notes::Notes;
 use recovery::Moving;
-use sealing::StoredKey;
-use secure_delete::Marked;
 
 mod compat;
 mod create;
@@ -74,6 +70,9 @@ mod identity_file;
 mod key_change;
 mod key_expiry;
 mod key_files;
+mod key_set;
+mod key_shortcuts;
+mod key_store;
 mod location;
 mod mailboxes;
 mod notes;
@@ -95,6 +94,8 @@ pub use error::{
 pub use files::FileError;
 pub use key_change::KeyChangeProgress;
 pub use key_expiry::Erased;
+pub use key_set::KeySet;
+pub use key_store::{EraseError, KeyStore, MemoryKeyStore};
 pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use onion_urls::check_onions;
@@ -114,29 +115,10 @@ const CREATING_FILE: &str = "creating";
 pub struct Profile {
     dir: PathBuf,
     settings: Settings,
-    key: ProfileKey,
     /// Behind a mutex because `set_passphrase` takes `&self`.
     protection: Mutex<Protection>,
-    secrets: Secrets,
-    keys: KeyFiles,
-    mailboxes: Mailboxes,
-    sealing: Vec<StoredKey>,
-    onion: Option<OnionKeys>,
-    recovery: OwnRecovery,
-    erasing: Erasing,
+    keys: KeySet,
     _lock: DirLock,
-}
-
-/// What `identity.bin` holds under the profile key.
-struct Secrets {
-    identity: IdentitySecret,
-    device_id: DeviceId,
-    /// The first one; a renewed one is in `contact.mailbox`.
-    deposit_key: Zeroizing<[u8; 32]>,
-    /// The first one; a renewed one is in `address.mailbox`.
-    intro_read_key: Zeroizing<[u8; 32]>,
-    /// The first one; a renewed one is in `contact.mailbox`.
-    contact_read_key: Zeroizing<[u8; 32]>,
 }
 
 /// Opens the profile in `dir`.
@@ -177,46 +159,14 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
         }
         None => file.secrets(&key).map_err(identity_error)?,
     };
-    let first = [&*secrets.deposit_key, &*secrets.contact_read_key];
-    let first_mailbox = keys.read_mailbox(key_files::INTRO, &key)?;
-    let read_key = secrets.intro_read_key.clone();
-    let mut mailboxes = Mailboxes {
-        address: keys
-            .read_address(&key)?
-            .unwrap_or(AddressKeys { mailbox: first_mailbox, read_key }),
-        contact: keys.read_contact(&key, first)?,
-        retired: keys.read_retired(&key)?,
-    };
-    let sealing = keys.read_sealing(&key)?;
-    let onion = OnionKeys::read(&keys, &key)?;
-    let recovery = recovery::read(&keys, &key)?;
-    let mut erasing = Erasing { due: Due::resume(keys.read_due(&key)), rest: Rest::Nothing };
-    key_change::resume_store(&settings, &key)?;
-    key_change::discard_files(dir, &settings, &key);
+    let mut keys = KeySet::load(keys, key, secrets)?;
+    key_change::resume_store(&settings, &keys.key)?;
+    key_change::discard_files(dir, &settings, &keys.key);
     files::remove_quietly(&dir.join(CREATING_FILE));
-    for double in mailboxes.take_doubles() {
-        // One that stays is a double again at the next start.
-        let _stays = keys.mark_retired(&double).and_then(Marked::erase);
-    }
-    if let Err(error) = keys.finish_erasing() {
-        tracing::warn!("{error}");
-        erasing.rest = Rest::Something;
-    }
+    keys.remove_leftovers();
     Notes::in_profile(dir).finish_erasing();
-    let mut profile = Profile {
-        dir: dir.to_owned(),
-        settings,
-        key,
-        protection: protection.into(),
-        secrets,
-        keys,
-        mailboxes,
-        sealing,
-        onion,
-        recovery,
-        erasing,
-        _lock: lock,
-    };
+    let mut profile =
+        Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock };
     profile.change_key_if_due()?;
     Ok(profile)
 }
@@ -298,7 +248,7 @@ impl Profile {
 
     /// What everything secret in the profile is sealed under.
     pub const fn key(&self) -> &ProfileKey {
-        &self.key
+        &self.keys.key
     }
 
     /// The database's file.
@@ -309,81 +259,17 @@ impl Profile {
     /// Where the profile lies, for [`tortalk_store::Store::put_place`]: another one after
     /// it was copied or put back. `None` where the system does not tell.
     pub fn place(&self) -> Option<Vec<u8>> {
-        location::of(&self.keys.folder().join(key_files::INTRO), self.store_path())
+        location::of(&self.keys.files.path(key_files::INTRO), self.store_path())
     }
 
-    /// The secrets as the machine takes them. `store_id` is the database's.
-    ///
-    /// It is built anew at each call: after a rotation the machine gets another.
-    /// Costs about 100 µs per sealing key.
-    pub fn keyring(&self, store_id: StoreId) -> Keyring {
-        Keyring {
-            identity: Arc::new(self.secrets.identity.clone()),
-            device_id: self.secrets.device_id,
-            store_id,
-            intro_mailbox: self.mailboxes.address.mailbox.clone(),
-            contact_mailbox: self.mailboxes.contact.mailbox.clone(),
-            retired_mailboxes: self.mailboxes.retired(),
-            sealing: self.sealing.iter().map(StoredKey::to_sealing_key).collect(),
-            deposit_key: *self.mailboxes.contact.deposit_key,
-            intro_read_key: *self.mailboxes.address.read_key,
-            contact_read_key: *self.mailboxes.contact.read_key,
-            recovery: self.recovery.clone(),
-        }
+    /// The profile's secrets.
+    pub const fn keys(&self) -> &KeySet {
+        &self.keys
     }
 
-    /// Makes a new sealing key where one is due; see [`sealing`].
-    ///
-    /// # Errors
-    /// When the new key's file cannot be written. Nothing has changed then.
-    pub fn rotate_if_due(
-        &mut self,
-        now: UnixMillis,
-        entropy: &mut dyn Entropy,
-    ) -> Result<sealing::Rotation, FileError> {
-        sealing::rotate_if_due(&mut self.sealing, &self.keys, &self.key, now, entropy)
-    }
-
-    /// Makes another mailbox, deposit key, read key and sealing keys for contacts, for when
-    /// somebody is removed from them or blocked. All are on the disk before this returns, and
-    /// in the keyrings that are made from then on.
-    ///
-    /// The old mailbox is used for 44 days more, as one of the keyring's
-    /// `retired_mailboxes`; [`Profile::erase_if_due`] erases it then.
-    ///
-    /// # Errors
-    /// When a file cannot be written. The old secrets go on as long as the profile
-    /// is open; which ones the next start finds is not known then.
-    pub fn renew_contact_secrets(
-        &mut self,
-        now: UnixMillis,
-        entropy: &mut dyn Entropy,
-    ) -> Result<(), FileError> {
-        // Keys of a removal that fails afterwards are new for nothing.
-        sealing::renew_for_contacts(&mut self.sealing, &self.keys, &self.key, now, entropy)?;
-        self.mailboxes.renew(&self.keys, &self.key, now, entropy)
-    }
-
-    /// Makes another mailbox and read key for strangers: who has an address of before reaches
-    /// nobody by it. They are on the disk before this returns.
-    ///
-    /// # Errors
-    /// When their file cannot be written. The old ones go on then.
-    pub fn renew_address(&mut self, entropy: &mut dyn Entropy) -> Result<(), FileError> {
-        self.mailboxes.renew_address(&self.keys, &self.key, entropy)
-    }
-
-    /// The keys of its onion service and for those of contacts. The first call makes them;
-    /// they are on the disk before it returns.
-    ///
-    /// # Errors
-    /// When their file cannot be written.
-    pub fn onion_keys(&mut self, entropy: &mut dyn Entropy) -> Result<&OnionKeys, FileError> {
-        let keys = match self.onion.take() {
-            Some(keys) => keys,
-            None => OnionKeys::make(&self.keys, &self.key, entropy)?,
-        };
-        Ok(self.onion.insert(keys))
+    /// The profile's secrets, for rotating and erasing keys.
+    pub const fn keys_mut(&mut self) -> &mut KeySet {
+        &mut self.keys
     }
 
     /// Keeps a note of a program's own, in place of the one that had its name. It is on
@@ -397,7 +283,7 @@ impl Profile {
         note: &str,
         entropy: &mut dyn Entropy,
     ) -> Result<(), NoteError> {
-        Notes::in_profile(&self.dir).write(name, note, &self.key, entropy)
+        Notes::in_profile(&self.dir).write(name, note, self.key(), entropy)
     }
 
     /// The note of this name; `None` where none is kept.
@@ -405,7 +291,7 @@ impl Profile {
     /// # Errors
     /// See [`NoteError`].
     pub fn note(&self, name: &str) -> Result<Option<String>, NoteError> {
-        Notes::in_profile(&self.dir).read(name, &self.key)
+        Notes::in_profile(&self.dir).read(name, self.key())
     }
 }
 

@@ -43,8 +43,7 @@ use super::key_change::{Failure, KeyChangeProgress};
 use super::key_expiry::Erasing;
 use super::key_files::{self, Fault, KNOWN, KeyFiles, LAYOUT, MOVING, layout, open};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
-use super::secure_delete;
-use super::{Profile, Secrets};
+use super::{KeySet, Profile, Secrets};
 
 /// What is known of the recovery key, if the profile has one.
 pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, OpenError> {
@@ -218,7 +217,7 @@ impl Moving {
         let file = file.with_secrets(key, &self.secrets, entropy);
         files::replace(identity_path, &file.to_bytes())?;
         for name in obsolete.iter().map(String::as_str).chain([MOVING]) {
-            secure_delete::mark(&files.folder().join(name))?.erase()?;
+            files.erase(name).map_err(FileError::from)?;
         }
         let address =
             AddressKeys { mailbox: self.intro, read_key: self.secrets.intro_read_key.clone() };
@@ -243,7 +242,7 @@ fn obsolete_files(files: &KeyFiles, key: &ProfileKey) -> Result<Vec<String>, Fil
     Ok(names)
 }
 
-impl Profile {
+impl KeySet {
     /// Whether somebody was given a recovery code for this profile.
     pub const fn has_recovery(&self) -> bool {
         self.recovery.hash.is_some()
@@ -284,7 +283,7 @@ impl Profile {
     ) -> Result<(), FileError> {
         let hash = Some(hash_of(&code.secret().public()));
         let known = OwnRecovery { hash, ..self.recovery.clone() };
-        write(&known, &self.keys, &self.key, entropy)?;
+        write(&known, &self.files, &self.key, entropy)?;
         self.recovery = known;
         Ok(())
     }
@@ -320,7 +319,7 @@ impl Profile {
         let heir = Some(Heir { identity, recovery });
         let earlier = vec![Statement::sign(&code.secret(), earlier, heir)];
         let known = OwnRecovery { hash: Some(recovery), earlier, ..self.recovery.clone() };
-        write(&known, &self.keys, &self.key, entropy)?;
+        write(&known, &self.files, &self.key, entropy)?;
         self.recovery = known;
         Ok(own)
     }
@@ -358,7 +357,9 @@ impl Profile {
         moving.known = OwnRecovery { hash: Some(recovery), earlier, end: None, greeting };
         Ok(NextPerson { moving, code: own })
     }
+}
 
+impl Profile {
     /// Goes on with another identity, because somebody else has the key of this one. Mailboxes
     /// and all other secrets are new; contacts and messages stay, re-encrypted under a new
     /// profile key. That needs free space for a second copy of the database, which must not
@@ -395,12 +396,13 @@ impl Profile {
         })?;
         let (secrets, mailboxes, known) = next
             .moving
-            .carry_out(&self.keys, &self.key, &self.settings.identity.path, entropy)
+            .carry_out(&self.keys.files, &self.keys.key, &self.settings.identity.path, entropy)
             .map_err(RecoveryError::Unfinished)?;
-        (self.secrets, self.mailboxes, self.recovery) = (secrets, mailboxes, known);
+        let keys = &mut self.keys;
+        (keys.secrets, keys.mailboxes, keys.recovery) = (secrets, mailboxes, known);
         // New ones are made when a node starts.
-        self.sealing.clear();
-        (self.onion, self.erasing) = (None, Erasing::default());
+        keys.sealing.clear();
+        (keys.onion, keys.erasing) = (None, Erasing::default());
         Ok(())
     }
 }

@@ -12,9 +12,11 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::time::Duration;
 
 use tempfile::TempDir;
+use tortalk_keys::IdentitySecret;
 use tortalk_keys::card::CardKind;
-use tortalk_model::KeyId;
+use tortalk_mesh::Keyring;
 use tortalk_model::limits::{DAY_KEY_LIFE, SEALING_KEY_LIFE, SEALING_KEY_ROTATION};
+use tortalk_model::{KeyId, StoreId, UnixMillis};
 use tortalk_sqlite::LockError;
 use tortalk_store::Store;
 use tortalk_testkit::secret_search::contents;
@@ -266,7 +268,7 @@ fn a_file_cannot_ask_for_all_memory_and_cannot_be_bent_with_its_checksum() {
 fn a_missing_or_foreign_key_is_named() {
     let (_parent, dir) = place();
     let (_other_parent, other) = place();
-    let sealing = make(&dir, None).expect("a new profile").sealing[0].key_id;
+    let sealing = make(&dir, None).expect("a new profile").keys.sealing[0].key_id;
     made(&other, None);
     let intro = dir.join("keys").join("intro.mailbox");
     let contact = dir.join("keys").join("contact.mailbox");
@@ -440,7 +442,7 @@ fn strangers_and_contacts_get_keys_of_their_own_each_week_and_contacts_one_each_
 fn a_clock_that_is_a_year_off_destroys_nothing() {
     for wrong in [NOW.saturating_add(365 * DAY), NOW.saturating_sub(365 * DAY), UnixMillis(0)] {
         let (_parent, dir) = place();
-        let first = make(&dir, None).expect("a new profile").sealing[0].key_id;
+        let first = make(&dir, None).expect("a new profile").keys.sealing[0].key_id;
         let mut newest = Vec::new();
         for now in [wrong, NOW, NOW] {
             let mut profile = open(&dir, None).expect("it opens at any time");

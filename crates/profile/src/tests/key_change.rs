@@ -31,7 +31,7 @@ fn store_of(profile: &Profile) -> Store {
 fn state(profile: &Profile) -> impl PartialEq + fmt::Debug + use<> {
     let keyring = profile.keyring(store_of(profile).store_id());
     let retired: Vec<_> = keyring.retired_mailboxes.iter().map(|old| old.secret.public()).collect();
-    let onion = profile.onion.as_ref().map(|keys| (*keys.service, *keys.client));
+    let onion = profile.keys.onion.as_ref().map(|keys| (*keys.service, *keys.client));
     let note = profile.note("draft");
     (identity_of(profile), keyring.store_id, keyring.recovery, retired, onion, note)
 }

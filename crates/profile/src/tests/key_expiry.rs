@@ -60,13 +60,13 @@ impl Running {
     }
 
     fn keys(&self) -> Vec<KeyId> {
-        self.profile.sealing.iter().map(|key| key.key_id).collect()
+        self.profile.keys.sealing.iter().map(|key| key.key_id).collect()
     }
 }
 
 /// A profile with one key, and the key.
 fn one_key(dir: &Path) -> KeyId {
-    make(dir, None).expect("a new profile").sealing[0].key_id
+    make(dir, None).expect("a new profile").keys.sealing[0].key_id
 }
 
 /// A profile whose key is erased at the next look but for `left`.
@@ -244,7 +244,7 @@ fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
         let mut profile = open(&dir, None).expect("a start after a crash");
         let finished = profile.erase_if_due(Now { wall: at, mono: MonoMillis(0) }, &mut OsEntropy);
         assert_eq!(finished.trouble, None);
-        assert!(profile.sealing.is_empty());
+        assert!(profile.keys.sealing.is_empty());
         let left: Vec<_> = contents(&dir.join("keys")).into_keys().collect();
         assert_eq!(left.len(), 3, "two mailboxes and the counts: {left:?}");
         assert_eq!(search(&dir, &seed), []);
@@ -259,7 +259,7 @@ fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
 }
 
 fn running_seed(dir: &Path) -> zeroize::Zeroizing<[u8; 32]> {
-    (*open(dir, None).expect("it opens").sealing[0].seed).clone()
+    (*open(dir, None).expect("it opens").keys.sealing[0].seed).clone()
 }
 
 // req: SEA-51

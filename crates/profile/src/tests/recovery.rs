@@ -135,7 +135,7 @@ fn a_move_that_a_released_version_left_unfinished_is_completed_with_a_new_key() 
     let old_key = profile.key().clone();
     // Layout, the new secrets and recovery hash, no earlier identity and no greeting.
     let moving = [&[1][..], &[9; 232], &[0; 3]].concat();
-    profile.keys.write(key_files::MOVING, &moving, &old_key, &mut OsEntropy).expect("a disk");
+    profile.keys.files.write(key_files::MOVING, &moving, &old_key, &mut OsEntropy).expect("a disk");
     fs::create_dir(dir.join("keys/mine.erasing")).expect("a subfolder");
     drop(profile);
     let profile = open(&dir, None).expect("it opens");

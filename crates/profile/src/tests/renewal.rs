@@ -65,7 +65,7 @@ fn an_old_mailbox_leaves_nothing_on_the_disk_but_its_own_file() {
     fs::hard_link(dir.join("keys").join("contact.mailbox"), &blocks).expect("a second name");
     profile.renew_contact_secrets(NOW, &mut OsEntropy).expect("a disk");
     assert!(fs::read(&blocks).expect("what is left").iter().all(|byte| *byte == 0));
-    let file = dir.join("keys").join(&profile.mailboxes.retired[0].file);
+    let file = dir.join("keys").join(&profile.keys.mailboxes.retired[0].file);
     fs::remove_file(&blocks).expect("removed");
     fs::hard_link(&file, &blocks).expect("a second name");
     let late = NOW.saturating_add(RETIRED_MAILBOX_KEPT);
@@ -82,16 +82,23 @@ fn a_renewal_that_a_crash_ends_has_not_happened_and_can_be_made_again() {
     let first = contact_secrets(&profile);
     // The moment after the old mailbox got its file.
     let until = NOW.saturating_add(DAY);
-    let mailbox = profile.mailboxes.contact.mailbox.clone();
-    let file =
-        profile.keys.write_retired(&mailbox, until, &profile.key, &mut OsEntropy).expect("a disk");
+    let mailbox = profile.keys.mailboxes.contact.mailbox.clone();
+    let file = profile
+        .keys
+        .files
+        .write_retired(&mailbox, until, &profile.keys.key, &mut OsEntropy)
+        .expect("a disk");
     drop(profile);
     profile = open(&dir, None).expect("it opens");
     assert_eq!(contact_secrets(&profile), first);
     assert_eq!(retired(&profile), [], "a mailbox in use is not retired");
     assert!(!dir.join("keys").join(file).exists());
     // A renewal that failed and was made again leaves two files of one mailbox.
-    profile.keys.write_retired(&mailbox, until, &profile.key, &mut OsEntropy).expect("a disk");
+    profile
+        .keys
+        .files
+        .write_retired(&mailbox, until, &profile.keys.key, &mut OsEntropy)
+        .expect("a disk");
     profile.renew_contact_secrets(NOW, &mut OsEntropy).expect("a disk");
     drop(profile);
     profile = open(&dir, None).expect("it opens");

@@ -1,0 +1,107 @@
+//! Methods of [`Profile`] that forward to its [`KeySet`](crate::KeySet).
+
+use tortalk_keys::recovery::Code;
+use tortalk_mesh::Keyring;
+use tortalk_model::entropy::Entropy;
+use tortalk_model::{IdentityKey, Now, StoreId, UnixMillis};
+
+use crate::sealing::Rotation;
+use crate::{Erased, FileError, NextPerson, OnionKeys, Profile, RecoveryError};
+
+impl Profile {
+    /// See [`KeySet::keyring`](crate::KeySet::keyring).
+    pub fn keyring(&self, store_id: StoreId) -> Keyring {
+        self.keys.keyring(store_id)
+    }
+
+    /// See [`KeySet::rotate_if_due`](crate::KeySet::rotate_if_due).
+    pub fn rotate_if_due(
+        &mut self,
+        now: UnixMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Result<Rotation, FileError> {
+        self.keys.rotate_if_due(now, entropy)
+    }
+
+    /// See [`KeySet::erase_if_due`](crate::KeySet::erase_if_due).
+    pub fn erase_if_due(&mut self, now: Now, entropy: &mut dyn Entropy) -> Erased {
+        self.keys.erase_if_due(now, entropy)
+    }
+
+    /// See [`KeySet::note_running_time`](crate::KeySet::note_running_time).
+    pub fn note_running_time(
+        &mut self,
+        now: Now,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        self.keys.note_running_time(now, entropy)
+    }
+
+    /// See [`KeySet::renew_contact_secrets`](crate::KeySet::renew_contact_secrets).
+    pub fn renew_contact_secrets(
+        &mut self,
+        now: UnixMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        self.keys.renew_contact_secrets(now, entropy)
+    }
+
+    /// See [`KeySet::renew_address`](crate::KeySet::renew_address).
+    pub fn renew_address(&mut self, entropy: &mut dyn Entropy) -> Result<(), FileError> {
+        self.keys.renew_address(entropy)
+    }
+
+    /// See [`KeySet::onion_keys`](crate::KeySet::onion_keys).
+    pub fn onion_keys(&mut self, entropy: &mut dyn Entropy) -> Result<&OnionKeys, FileError> {
+        self.keys.onion_keys(entropy)
+    }
+
+    /// See [`KeySet::has_recovery`](crate::KeySet::has_recovery).
+    pub const fn has_recovery(&self) -> bool {
+        self.keys.has_recovery()
+    }
+
+    /// See [`KeySet::bare_address`](crate::KeySet::bare_address).
+    pub fn bare_address(&self) -> String {
+        self.keys.bare_address()
+    }
+
+    /// See [`KeySet::is_own_code`](crate::KeySet::is_own_code).
+    pub fn is_own_code(&self, code: &Code) -> bool {
+        self.keys.is_own_code(code)
+    }
+
+    /// See [`KeySet::make_recovery`](crate::KeySet::make_recovery).
+    pub fn make_recovery(&mut self, entropy: &mut dyn Entropy) -> Result<Code, FileError> {
+        self.keys.make_recovery(entropy)
+    }
+
+    /// See [`KeySet::set_recovery`](crate::KeySet::set_recovery).
+    pub fn set_recovery(
+        &mut self,
+        code: &Code,
+        entropy: &mut dyn Entropy,
+    ) -> Result<(), FileError> {
+        self.keys.set_recovery(code, entropy)
+    }
+
+    /// See [`KeySet::come_after`](crate::KeySet::come_after).
+    pub fn come_after(
+        &mut self,
+        earlier: IdentityKey,
+        code: &Code,
+        entropy: &mut dyn Entropy,
+    ) -> Result<Option<Code>, RecoveryError> {
+        self.keys.come_after(earlier, code, entropy)
+    }
+
+    /// See [`KeySet::next_person`](crate::KeySet::next_person).
+    pub fn next_person(
+        &self,
+        code: &Code,
+        greeting: &str,
+        entropy: &mut dyn Entropy,
+    ) -> Result<NextPerson, RecoveryError> {
+        self.keys.next_person(code, greeting, entropy)
+    }
+}
