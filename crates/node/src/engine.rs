@@ -1,38 +1,15 @@
-//! The thread that owns the protocol machine and the store.
+//! The tokio driver of [`tortalk_engine`]: the engine's thread and its event loop.
 //!
-//! ```text
-//! wait for an input or a deadline
-//! begin a transaction
-//!   every input that is there, up to a limit:  handle → apply
-//!   once:                                      settle → apply
-//! commit, durably
-//! only now: orders to links, answers, events, dials, beacon
-//! ```
-//!
-//! When the store fails, everything that was made ready is thrown away, every
-//! request in it is answered with the fault, the links are closed (a peer that
-//! is not answered sends again), and the machine is built anew from the store.
+//! `effects` connects the engine to links, relays and subscribers. `host` answers the requests
+//! that concern this host: settings, notes, Safety, relay status and diagnosis.
 
-mod contacts;
-mod copies;
 mod diagnosis;
-mod dispatch;
-mod failure;
-mod hex;
+mod effects;
+mod host;
 mod links;
-mod moving;
-mod onions;
-mod queries;
-mod questions;
 mod relays;
-mod render;
-mod requests;
-mod rotation;
 mod safety;
-mod searches;
 mod settings;
-mod state;
-mod who;
 
 #[cfg(test)]
 mod tests;
@@ -42,44 +19,33 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, oneshot, watch};
+use tortalk_engine::{Asker, Engine};
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::relay::RelayDown;
-use tortalk_mesh::{
-    Contact, Input, Keyring, LinkId, Mesh, MeshConfig, PeerAuth, Ready, RequestId, Way, Write,
-};
-use tortalk_model::{IdentityKey, InstanceId, RelayKey};
+use tortalk_mesh::{Input, LinkId, MeshConfig, PeerAuth, Way};
+use tortalk_model::{InstanceId, RelayKey};
 use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
-use tortalk_wire::{ByeReason, Frame};
+use tortalk_wire::Frame;
 
 use crate::clock::Clock;
 use crate::control::event::EventLine;
 use crate::control::protocol::{RelayState, Request, RequestError, Response};
 use crate::discovery::networks::Networks;
-use crate::entropy::OsEntropy;
 use crate::handle::Phase;
 use crate::links::{Links, Orders};
 use crate::onions::Onions;
 use crate::profile::Profile;
 use crate::relays::{OwnRelay, RelayReport, Relays};
 use crate::safety::Switch;
-use contacts::Contacts;
-use copies::Copied;
 use links::LinkTable;
-use onions::OverTor;
-pub(crate) use questions::Asker;
-use questions::{Question, Questions};
-use rotation::KeyLooks;
 pub(crate) use settings::seen_by;
-use state::State;
 
-/// Inputs that one commit is shared by.
-const BATCH_INPUTS_MAX: usize = 1024;
-/// Bytes from links that one commit is shared by.
-const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
-/// Requests in one batch that are carried out behind its commit: most write a file.
-const BATCH_ERRANDS_MAX: usize = 8;
+/// Questions are answered for so long before it is looked what else is there.
+const QUERY_SLICE: Duration = Duration::from_millis(10);
+/// The same when the node ends.
+const FINAL_QUERY_SLICE: Duration = Duration::from_millis(500);
 /// Deadlines are kept to this; no deadline can keep the thread from resting.
 const REST: Duration = Duration::from_millis(2);
 /// Inputs that wait for the engine.
@@ -153,55 +119,31 @@ pub(crate) struct About {
     pub(crate) started_at: u64,
 }
 
-/// The protocol machine, the store and everything between them.
-pub(crate) struct Engine {
-    mesh: Mesh,
-    store: Store,
+/// The host state that the engine drives.
+pub(crate) struct NodeDriver {
+    around: Surroundings,
     profile: Profile,
-    keyring: Arc<Keyring>,
-    config: MeshConfig,
     /// The settings that hold in this run, whatever the file says meanwhile.
     in_force: Settings,
     /// The next Tor gets other settings than the one in use.
     tor_change_pending: bool,
-    around: Surroundings,
     table: LinkTable,
-    /// `None` until they are read.
-    contacts: Option<Contacts>,
-    last_request: u64,
-    state: State,
-    questions: Questions,
-    /// What was found while nothing could be taken back any more.
-    beyond_use: Option<StoreError>,
-    /// Discovery has said that an address is usable.
-    addresses_up: bool,
-    over_tor: OverTor,
-    key_looks: KeyLooks,
-    copied: Copied,
-    /// Searches that wait for the texts of the history.
-    searches: Vec<(Asker, Question)>,
+    /// The input that ended the wait, until the engine takes it.
+    received: Option<EngineInput>,
+    /// The buffer quota of the frames that the engine is handling.
+    room: Option<OwnedSemaphorePermit>,
+}
+
+/// The engine with its event loop.
+pub(crate) struct EventLoop {
+    engine: Engine<NodeDriver>,
     /// No deadline wakes the thread before this.
     rested: Instant,
 }
 
-/// What is done in one transaction.
-#[derive(Default)]
-struct Batch {
-    /// A transaction is open.
-    open: bool,
-    /// The machine is up to the moment.
-    awake: bool,
-    ready: Ready,
-    /// Requests whose answer the machine gives.
-    commands: BTreeMap<RequestId, (requests::Then, Answering)>,
-    /// Requests that are carried out once all else is committed, in their order.
-    errands: Vec<(Request, Answering)>,
-    refused: Vec<(RequestError, Answering)>,
-}
-
 /// What ended the wait.
 enum Woken {
-    Input(Box<EngineInput>),
+    Input,
     Deadline,
     /// Somebody waits for an answer.
     Question,
@@ -212,288 +154,103 @@ enum Woken {
     Stop,
 }
 
-impl Engine {
+impl EventLoop {
     pub(crate) fn new(
         store: Store,
-        mut profile: Profile,
+        profile: Profile,
         config: MeshConfig,
         around: Surroundings,
     ) -> Result<Self, StoreError> {
-        let copied = Copied::look(&store, &profile)?;
-        let key_looks = KeyLooks::begin(&mut profile, around.clock.now());
-        let keyring = Arc::new(profile.keyring(store.store_id()));
-        let in_force = profile.settings().clone();
-        let mesh = Mesh::new(Arc::clone(&keyring), config.clone(), Box::new(OsEntropy), &store)?;
-        Ok(Self {
-            mesh,
-            store,
-            profile,
-            keyring,
-            config,
-            in_force,
-            tor_change_pending: false,
+        let driver = NodeDriver {
             around,
+            in_force: profile.settings().clone(),
+            profile,
+            tor_change_pending: false,
             table: LinkTable::default(),
-            contacts: None,
-            last_request: 0,
-            state: State::begin(),
-            questions: Questions::default(),
-            beyond_use: None,
-            addresses_up: false,
-            over_tor: OverTor::default(),
-            key_looks,
-            copied,
-            searches: Vec::new(),
-            rested: Instant::now(),
-        })
+            received: None,
+            room: None,
+        };
+        Ok(Self { engine: Engine::new(store, config, driver)?, rested: Instant::now() })
     }
 
     /// Runs until the node is to end, or the store is beyond use. Gives the
     /// profile back when everything else is let go of.
     pub(crate) fn run(mut self) -> (Profile, Result<(), StoreError>) {
-        let mut result = self.batch(None);
-        while result.is_ok() {
-            result = match self.wait() {
-                Woken::Input(input) => self.batch(Some(*input)),
+        let result = self.run_until_stopped();
+        (self.engine.shut_down().profile, result)
+    }
+
+    fn run_until_stopped(&mut self) -> Result<(), StoreError> {
+        self.engine.run_batch()?;
+        loop {
+            self.engine.driver_mut().room = None;
+            self.maintain()?;
+            self.answer(QUERY_SLICE)?;
+            match self.wait() {
+                Woken::Input => self.engine.run_batch()?,
                 Woken::Deadline => {
                     self.rested = Instant::now() + REST;
-                    self.batch(None)
+                    self.engine.run_batch()?;
                 }
-                Woken::Question | Woken::Safety => Ok(()),
-                Woken::Spare => {
-                    self.work_beside();
-                    Ok(())
-                }
-                Woken::Stop => break,
-            };
-            if result.is_ok() && !self.searches.is_empty() {
-                // Somebody waits, however much else there is to do.
-                self.read_texts();
+                Woken::Question | Woken::Safety => {}
+                Woken::Spare => self.engine.do_background_work(),
+                // Whoever asked before the end has an answer, if that is soon.
+                Woken::Stop => return self.answer(FINAL_QUERY_SLICE),
             }
-            self.look_after_relays();
-            self.look_after_safety();
-            result = result.and_then(|()| self.look_after_keys());
-            result = result.and_then(|()| self.look_after_copies());
-            result = result.and_then(|()| self.answer(questions::FOR));
         }
-        // Whoever asked before the end has an answer, if that is soon.
-        result = result.and_then(|()| self.answer(questions::AT_THE_END_FOR));
-        self.leave_keys();
-        self.table.close_all(ByeReason::Shutdown);
-        (self.profile, result)
+    }
+
+    /// Passes on changes of the user's relays and of Safety, then lets the engine maintain itself.
+    fn maintain(&mut self) -> Result<(), StoreError> {
+        let own = &self.engine.driver().around.own_relays;
+        let (known, configured) = (own.iter().filter_map(OwnRelay::address).collect(), own.len());
+        self.engine.set_relays(known, configured);
+        let (driver, core) = self.engine.parts_mut();
+        driver.look_after_safety(core);
+        self.engine.maintain()
+    }
+
+    /// Answers queries for this long, and at least one.
+    fn answer(&mut self, time: Duration) -> Result<(), StoreError> {
+        let began = Instant::now();
+        while self.engine.has_queries() {
+            self.engine.answer_next_query()?;
+            if began.elapsed() >= time {
+                break;
+            }
+        }
+        Ok(())
     }
 
     fn wait(&mut self) -> Woken {
-        if *self.around.phase.borrow() >= Phase::Stopping {
+        let driver = self.engine.driver_mut();
+        if *driver.around.phase.borrow() >= Phase::Stopping {
             return Woken::Stop;
         }
-        if let Ok(input) = self.around.inputs.try_recv() {
-            return Woken::Input(Box::new(input));
+        driver.received = driver.received.take().or_else(|| driver.around.inputs.try_recv().ok());
+        if driver.received.is_some() {
+            return Woken::Input;
         }
-        let deadline = self.deadline();
-        if !self.questions.is_empty() {
+        let clock = &self.engine.driver().around.clock;
+        let deadline = clock.instant(self.engine.next_deadline()).max(self.rested);
+        if self.engine.has_queries() {
             return if deadline <= Instant::now() { Woken::Deadline } else { Woken::Question };
         }
-        let is_spare = self.has_spare_work() && Instant::now() < deadline;
-        let Surroundings { inputs, phase, runtime, safety, .. } = &mut self.around;
+        let is_spare = self.engine.has_background_work() && Instant::now() < deadline;
+        let NodeDriver { around, received, .. } = self.engine.driver_mut();
+        let Surroundings { inputs, phase, runtime, safety, .. } = around;
         runtime.block_on(async {
             tokio::select! {
                 biased;
                 _ = phase.wait_for(|&phase| phase >= Phase::Stopping) => Woken::Stop,
-                input = inputs.recv() => match input {
-                    Some(input) => Woken::Input(Box::new(input)),
-                    None => Woken::Stop,
-                },
+                input = inputs.recv() => {
+                    *received = input;
+                    if received.is_some() { Woken::Input } else { Woken::Stop }
+                }
                 () = safety.moves() => Woken::Safety,
                 () = std::future::ready(()), if is_spare => Woken::Spare,
                 () = tokio::time::sleep_until(deadline.into()) => Woken::Deadline,
             }
         })
-    }
-
-    /// When the machine wants to be asked again.
-    fn deadline(&self) -> Instant {
-        let now = self.around.clock.now();
-        let due = self.state.next_try(now.mono).unwrap_or_else(|| self.mesh.next_deadline(now));
-        self.around.clock.instant(due.min(self.key_looks.next)).max(self.rested)
-    }
-
-    /// Deals with an input and everything else that is there, in one commit.
-    fn batch(&mut self, first: Option<EngineInput>) -> Result<(), StoreError> {
-        let mut batch = Batch::default();
-        match self.fill(&mut batch, first).and_then(|()| self.make_durable(&mut batch)) {
-            Ok(()) => self.dispatch(batch),
-            Err(error) => self.fail(batch, error),
-        }
-    }
-
-    fn fill(&mut self, batch: &mut Batch, first: Option<EngineInput>) -> Result<(), StoreError> {
-        if !self.is_broken() {
-            self.wake(batch)?;
-        }
-        let (mut inputs, mut bytes) = (0, 0);
-        let mut next = first;
-        while let Some(input) = next {
-            inputs += 1;
-            match &input {
-                EngineInput::Frames { frames, weight, .. } => {
-                    inputs += frames.len();
-                    bytes += weight;
-                }
-                EngineInput::Relay(report) => bytes += report.weight(),
-                _ => {}
-            }
-            self.take(batch, input)?;
-            let full = inputs >= BATCH_INPUTS_MAX
-                || bytes >= BATCH_BYTES_MAX
-                || batch.errands.len() >= BATCH_ERRANDS_MAX;
-            next = if full { None } else { self.around.inputs.try_recv().ok() };
-        }
-        Ok(())
-    }
-
-    /// Brings the machine up to the moment: at the start, after a failure, and
-    /// when one of its deadlines has come.
-    fn wake(&mut self, batch: &mut Batch) -> Result<(), StoreError> {
-        if core::mem::replace(&mut batch.awake, true) {
-            return Ok(());
-        }
-        self.renew_store(batch)?;
-        if self.state.is_stale() {
-            let (keyring, config) = (Arc::clone(&self.keyring), self.config.clone());
-            self.mesh = Mesh::new(keyring, config, Box::new(OsEntropy), &self.store)?;
-            self.state.built();
-        }
-        let fresh = self.state.is_fresh();
-        if fresh {
-            self.step(batch, Input::Started)?;
-            if self.addresses_up {
-                // Since before this machine was there to be told.
-                self.step(batch, Input::AddressUp)?;
-            }
-            self.tell_of_tor(batch)?;
-        }
-        if fresh || self.copied == Copied::Renewed {
-            self.settle_in(batch)?;
-        }
-        let now = self.around.clock.now();
-        if self.mesh.next_deadline(now) <= now.mono {
-            self.step(batch, Input::Tick)?;
-        }
-        Ok(())
-    }
-
-    fn take(&mut self, batch: &mut Batch, input: EngineInput) -> Result<(), StoreError> {
-        match input {
-            // While nothing can be stored, requests alone are worth a try.
-            EngineInput::Request(asker, request, answering) => {
-                self.request(batch, asker, *request, answering)
-            }
-            // One that began before this node was called otherwise: both ends would judge by
-            // other ids which of two links to keep.
-            EngineInput::LinkUp { orders, own, .. }
-                if self.is_broken() || own != self.config.instance_id =>
-            {
-                LinkTable::turn_away(&orders);
-                Ok(())
-            }
-            EngineInput::Moved(instance_id) => self.rename(batch, instance_id),
-            EngineInput::Mesh(input) => {
-                if matches!(input, Input::AddressUp) {
-                    self.addresses_up = true;
-                    self.around.relays.iter().for_each(Relays::try_now);
-                }
-                self.over_tor.note(&input);
-                if self.is_broken() { Ok(()) } else { self.step(batch, input) }
-            }
-            EngineInput::LinkUp { link, orders, role, peer, handshake_hash, way, .. } => {
-                let (identity, instance_id) = (peer.identity, peer.instance_id);
-                let since = Instant::now();
-                let to = links::LinkedTo { way, identity, instance_id, role, since };
-                self.table.insert(link, orders, to);
-                self.step(batch, Input::LinkUp { link, role, peer, handshake_hash, way })
-            }
-            EngineInput::Frames { link, frames, .. } => {
-                for frame in frames {
-                    // A link that the machine was not built with is closing.
-                    if self.table.contains(link) {
-                        self.step(batch, Input::Frame { link, frame })?;
-                    }
-                }
-                Ok(())
-            }
-            EngineInput::Relay(report) => self.take_report(batch, report),
-            EngineInput::WantOnionKeys => {
-                self.give_onion_keys();
-                Ok(())
-            }
-            EngineInput::OwnRelay { authority, learned } => {
-                self.learned(&authority, learned);
-                Ok(())
-            }
-            EngineInput::LinkDown { link } => {
-                if self.table.remove(link) {
-                    self.step(batch, Input::LinkDown { link })?;
-                }
-                Ok(())
-            }
-        }
-    }
-
-    /// One input, with its writes applied before the next.
-    fn step(&mut self, batch: &mut Batch, input: Input) -> Result<(), StoreError> {
-        let ready = self.mesh.handle(input, self.around.clock.now(), &self.store)?;
-        self.absorb(batch, ready)
-    }
-
-    fn absorb(&mut self, batch: &mut Batch, mut ready: Ready) -> Result<(), StoreError> {
-        let writes = core::mem::take(&mut ready.writes);
-        batch.ready.merge(ready);
-        if writes.is_empty() {
-            return Ok(());
-        }
-        if !batch.open {
-            self.store.begin()?;
-            batch.open = true;
-        }
-        self.store.apply(&writes)?;
-        // What is read later has it.
-        let Some(contacts) = &mut self.contacts else { return Ok(()) };
-        for write in writes {
-            match write {
-                Write::PutContact(contact) => contacts.put(*contact),
-                Write::DropContact(identity) => contacts.remove(&identity),
-                _ => {}
-            }
-        }
-        Ok(())
-    }
-
-    // req: GSP-01
-    fn make_durable(&mut self, batch: &mut Batch) -> Result<(), StoreError> {
-        if batch.awake {
-            let ready = self.mesh.settle(self.around.clock.now(), &self.store)?;
-            self.absorb(batch, ready)?;
-        }
-        if batch.open {
-            self.store.commit()?;
-        }
-        Ok(())
-    }
-
-    /// Whether nothing is tried unasked, because the store has just failed.
-    fn is_broken(&self) -> bool {
-        self.state.is_broken(self.around.clock.mono())
-    }
-
-    fn contacts(&mut self) -> Result<&Contacts, StoreError> {
-        if self.contacts.is_none() {
-            self.contacts = Some(Contacts::of(tortalk_mesh::Read::contacts(&self.store)?));
-        }
-        Ok(self.contacts.get_or_insert_default())
-    }
-
-    fn contact(&mut self, identity: &IdentityKey) -> Result<Option<&Contact>, StoreError> {
-        Ok(self.contacts()?.get(identity))
     }
 }

@@ -5,11 +5,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
+use tortalk_engine::Asker;
 
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
 use crate::discovery::interfaces::meant_by;
-use crate::engine::{Asker, EngineInput};
+use crate::engine::EngineInput;
 use crate::links::Links;
 
 /// Events kept for a listener that is slow.
@@ -42,14 +43,14 @@ pub(crate) struct Shared {
 
 impl Handle {
     pub(crate) fn new(shared: Shared) -> Self {
-        Self { shared: Arc::new(shared), asker: Asker(0) }
+        Self { shared: Arc::new(shared), asker: Asker::new(0) }
     }
 
     /// A handle for somebody else: questions of the two are answered in turn, however
     /// many one of them has.
     #[must_use]
     pub fn for_another(&self) -> Self {
-        let asker = Asker(self.shared.askers.fetch_add(1, Ordering::Relaxed) + 1);
+        let asker = Asker::new(self.shared.askers.fetch_add(1, Ordering::Relaxed) + 1);
         Self { shared: Arc::clone(&self.shared), asker }
     }
 

@@ -21,7 +21,7 @@ use crate::clock::Clock;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
 use crate::discovery::beacon::Groups;
-use crate::engine::{About, Engine, EngineInput, INPUTS_WAITING_MAX, Surroundings, seen_by};
+use crate::engine::{About, EngineInput, EventLoop, INPUTS_WAITING_MAX, Surroundings, seen_by};
 use crate::entropy::OsEntropy;
 use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
 use crate::links::Links;
@@ -403,7 +403,7 @@ fn start_engine(
     config: MeshConfig,
     surroundings: Surroundings,
 ) -> Result<oneshot::Receiver<Ended>, StartError> {
-    let engine = Engine::new(store, profile, config, surroundings)?;
+    let engine = EventLoop::new(store, profile, config, surroundings)?;
     let (ended, engine_ended) = oneshot::channel();
     std::thread::Builder::new()
         .name("engine".to_owned())

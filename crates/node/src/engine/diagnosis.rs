@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
+use tortalk_engine::Core;
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{ClockOwner, Way};
 use tortalk_model::InstanceId;
 use tortalk_store::StoreError;
 
-use super::Engine;
+use super::NodeDriver;
 use crate::control::protocol::{
     BeaconLine, ClockLine, Diagnosis, DialLine, LinkLine, NeighbourLine, Response,
 };
@@ -16,23 +17,22 @@ use crate::control::protocol::{
 /// In place of an address.
 const OVER_TOR: &str = "Tor";
 
-impl Engine {
-    pub(super) fn diagnosis(&mut self) -> Result<Response, StoreError> {
+impl NodeDriver {
+    pub(super) fn diagnosis(&self, core: &mut Core) -> Result<Response, StoreError> {
         let now = Instant::now();
         let ms_ago = |at: Instant| millis(now.saturating_duration_since(at));
-        let linked: BTreeSet<InstanceId> =
-            self.table.linked_to().map(|to| to.instance_id).collect();
-        let links = self.table.linked_to().map(|to| LinkLine {
+        let linked: BTreeSet<InstanceId> = core.links().map(|to| to.instance_id).collect();
+        let links = core.links().map(|to| LinkLine {
             address: match to.way {
                 Way::Address(address) => address.to_string(),
                 Way::Onion => OVER_TOR.to_owned(),
             },
             instance: to.instance_id.to_string(),
             dialled: to.role == Role::Initiator,
-            up_ms: ms_ago(to.since),
+            up_ms: millis(self.around.clock.mono().since(to.since)),
         });
         let mut diagnosis = Diagnosis { links: links.collect(), ..Diagnosis::default() };
-        diagnosis.clocks = self.clock_lines()?;
+        diagnosis.clocks = self.clock_lines(core)?;
         // Without a network there is nothing to notice.
         let Some(links) = &self.around.links else {
             return Ok(Response::Diagnosis(Box::new(diagnosis)));
@@ -66,14 +66,11 @@ impl Engine {
         Ok(Response::Diagnosis(Box::new(diagnosis)))
     }
 
-    fn clock_lines(&mut self) -> Result<Vec<ClockLine>, StoreError> {
-        if self.state.is_stale() {
-            return Ok(Vec::new()); // It knows of nobody.
-        }
+    fn clock_lines(&self, core: &mut Core) -> Result<Vec<ClockLine>, StoreError> {
         let mut lines = Vec::new();
-        for (owner, offset_ms) in self.mesh.clocks(self.around.clock.now()) {
+        for (owner, offset_ms) in core.clock_offsets(self.around.clock.now()) {
             let (whose, relay) = match owner {
-                ClockOwner::Contact(identity) => (self.name_of(&identity)?, false),
+                ClockOwner::Contact(identity) => (core.name_of(&identity)?, false),
                 // Those of other people are named nowhere.
                 ClockOwner::Relay(key) => (self.own_relay_url(&key).unwrap_or_default(), true),
             };

@@ -1,44 +1,23 @@
 //! The relays of the machine, and those of the settings.
 
-use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
-use tortalk_mesh::relay::{RelayAction, RelayDown};
-use tortalk_mesh::{Input, Read as _};
+use tortalk_engine::{Core, relay_state, where_is};
+use tortalk_keys::relay::{Authority, RelayAddress};
+use tortalk_mesh::Read as _;
+use tortalk_mesh::relay::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::{RelayKey, UnixMillis};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::StoreError;
-use tortalk_tor::onion_name;
-use tortalk_wire::ByeReason;
 
-use super::{Batch, Engine};
+use super::NodeDriver;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{ContactRelay, RelayLine, RelayState, Unreached};
-use crate::relays::{Condition, OwnRelay, RelayReport, has_onion, own_relays};
+use crate::relays::{Condition, OwnRelay, has_onion, own_relays};
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
 const RELAY_STATES_MAX: usize = 1024;
 
-impl Engine {
-    /// Hands on what a relay said; what is late is dropped.
-    pub(super) fn take_report(
-        &mut self,
-        batch: &mut Batch,
-        report: RelayReport,
-    ) -> Result<(), StoreError> {
-        let input = self.around.relays.as_mut().and_then(|relays| relays.take(report));
-        match input {
-            Some(input) if !self.is_broken() => self.step(batch, Input::Relay(input)),
-            _ => Ok(()),
-        }
-    }
-
-    pub(super) fn apply_relays(&mut self, actions: Vec<RelayAction>) {
-        let Some(relays) = &mut self.around.relays else { return };
-        for action in actions {
-            relays.apply(action);
-        }
-    }
-
+impl NodeDriver {
     /// Lets go of every relay, for a machine that will know of none.
     pub(super) fn lose_relays(&mut self) {
         if let Some(relays) = &mut self.around.relays {
@@ -52,7 +31,12 @@ impl Engine {
     }
 
     /// Records a relay's state and returns the event for it, or `None` if nothing changed.
-    pub(super) fn relay_news(&mut self, relay: &RelayKey, state: RelayState) -> Option<NodeEvent> {
+    pub(super) fn relay_news(
+        &mut self,
+        core: &Core,
+        relay: &RelayKey,
+        state: RelayState,
+    ) -> Option<NodeEvent> {
         let states = &mut self.around.relay_states;
         if states.len() >= RELAY_STATES_MAX && !states.contains_key(relay) {
             states.pop_first();
@@ -62,15 +46,15 @@ impl Engine {
         else {
             return changed.then_some(NodeEvent::ContactRelay {});
         };
-        let reason = self.reason(&self.around.own_relays[index].authority);
+        let reason = self.reason(core, &self.around.own_relays[index].authority);
         news_of(&mut self.around.own_relays[index], state, reason)
     }
 
     /// One of a contact's relays, with the result of the last attempt to connect to it.
-    pub(super) fn contact_relay(&self, relay: &RelayAddress) -> ContactRelay {
+    pub(super) fn contact_relay(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {
         let state = self.around.relay_states.get(&relay.key()).copied();
         let failed = state.is_some_and(|state| state != RelayState::Up);
-        let reason = self.reason(&relay.authority()).filter(|_| failed);
+        let reason = self.reason(core, &relay.authority()).filter(|_| failed);
         ContactRelay::new(where_is(relay), state, reason)
     }
 
@@ -78,15 +62,6 @@ impl Engine {
     pub(super) fn own_relay_url(&self, relay: &RelayKey) -> Option<String> {
         let own = self.around.own_relays.iter().find(|own| own.key == Some(*relay))?;
         Some(own.url.to_string())
-    }
-
-    /// Where a relay of ours is, be it set or taken from an invite.
-    pub(super) fn own_relay_place(&self, relay: &RelayKey) -> Result<Option<String>, StoreError> {
-        if let Some(url) = self.own_relay_url(relay) {
-            return Ok(Some(url));
-        }
-        let adopted = self.store.adopted_relays()?;
-        Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(where_is))
     }
 
     /// The settings name other relays from now on. Those that are new are asked for
@@ -109,18 +84,6 @@ impl Engine {
         }
     }
 
-    /// Tells the machine of relays of ours that it does not know, or is to know no
-    /// more. It is built anew; links end and come again. That is once for each relay.
-    pub(super) fn look_after_relays(&mut self) {
-        let known: Vec<RelayAddress> =
-            self.around.own_relays.iter().filter_map(OwnRelay::address).collect();
-        if known != self.config.relays {
-            self.config.awaits_relays = known.len() < self.around.own_relays.len();
-            self.config.relays = known;
-            self.lose_links(ByeReason::Unspecified);
-        }
-    }
-
     /// The relays of the settings that an invite with these has room for and does not name.
     pub(super) fn relays_left_out(&self, named: &[RelayAddress]) -> Vec<String> {
         let is_named = |own: &&OwnRelay| named.iter().any(|relay| Some(relay.key()) == own.key);
@@ -133,10 +96,11 @@ impl Engine {
     /// Notes the key that a relay of ours has shown, or that it has not.
     pub(super) fn learned(
         &mut self,
+        core: &Core,
         authority: &Authority,
         learned: Result<RelayAddress, RelayDown>,
     ) {
-        let reason = self.reason(authority);
+        let reason = self.reason(core, authority);
         let mut own = self.around.own_relays.iter_mut();
         let Some(own) = own.find(|own| own.authority == *authority) else { return };
         match learned {
@@ -151,17 +115,14 @@ impl Engine {
     }
 
     /// Why a relay is not reached or not used, where that is known.
-    fn reason(&self, relay: &Authority) -> Option<Unreached> {
-        self.around.relays.as_ref()?.reason(relay, self.time_of_others())
+    fn reason(&self, core: &Core, relay: &Authority) -> Option<Unreached> {
+        self.around.relays.as_ref()?.reason(relay, self.time_of_others(core))
     }
 
     /// What the clocks of others say, the one in the middle; `None` where nobody is connected.
-    fn time_of_others(&self) -> Option<UnixMillis> {
-        if self.state.is_stale() {
-            return None; // It knows of nobody.
-        }
+    fn time_of_others(&self, core: &Core) -> Option<UnixMillis> {
         let now = self.around.clock.now();
-        let mut offsets: Vec<i64> = self.mesh.clocks(now).into_iter().map(|(_, ms)| ms).collect();
+        let mut offsets: Vec<i64> = core.clock_offsets(now).into_iter().map(|(_, ms)| ms).collect();
         offsets.sort_unstable();
         let middle = offsets.get(offsets.len() / 2)?;
         Some(UnixMillis(now.wall.0.saturating_add_signed(*middle)))
@@ -169,13 +130,13 @@ impl Engine {
 
     /// The relays of the settings, then those taken from an invite, and how it
     /// stands with each.
-    pub(super) fn own_relays(&self) -> Result<Vec<RelayLine>, StoreError> {
+    pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
         let relays = self.around.relays.as_ref();
         let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
             let known = key.and_then(|key| relays?.condition(&key));
             let unknown = trouble.map_or(Condition::Connecting, Condition::Down);
             match state_of(known.unwrap_or(unknown)) {
-                RelayState::Up if key.is_some_and(|key| self.mesh.is_full(&key)) => {
+                RelayState::Up if key.is_some_and(|key| core.mesh().is_full(&key)) => {
                     RelayState::Full
                 }
                 state => state,
@@ -184,26 +145,17 @@ impl Engine {
         let set = self.around.own_relays.iter().map(|own| RelayLine {
             url: own.url.to_string(),
             state: state(own.key, own.trouble),
-            reason: self.reason(&own.authority),
+            reason: self.reason(core, &own.authority),
             adopted: false,
         });
-        let adopted = self.store.adopted_relays()?;
+        let adopted = core.store().adopted_relays()?;
         let adopted = adopted.iter().map(|relay| RelayLine {
             url: where_is(relay),
             state: state(Some(relay.key()), None),
-            reason: self.reason(&relay.authority()),
+            reason: self.reason(core, &relay.authority()),
             adopted: true,
         });
         Ok(set.chain(adopted).collect())
-    }
-}
-
-/// A relay that no settings name, as people read it.
-pub(super) fn where_is(relay: &RelayAddress) -> String {
-    match relay.host() {
-        RelayHost::Name(name) if name.contains(':') => format!("[{name}]:{}", relay.port()),
-        RelayHost::Name(name) => format!("{name}:{}", relay.port()),
-        RelayHost::Onion(public) => format!("{}:{}", onion_name::of_key(public), relay.port()),
     }
 }
 
@@ -219,16 +171,10 @@ fn news_of(own: &mut OwnRelay, state: RelayState, reason: Option<Unreached>) -> 
     })
 }
 
-pub(super) const fn state_of(condition: Condition) -> RelayState {
+const fn state_of(condition: Condition) -> RelayState {
     match condition {
         Condition::Connecting => RelayState::Connecting,
         Condition::Up => RelayState::Up,
-        Condition::Down(RelayDown::Unreachable) => RelayState::Unreachable,
-        Condition::Down(RelayDown::OtherKey) => RelayState::OtherKey,
-        Condition::Down(RelayDown::Protocol) => RelayState::NotARelay,
-        Condition::Down(RelayDown::NotPrivate) => RelayState::NotPrivate,
-        Condition::Down(RelayDown::NoTor) => RelayState::NoTor,
-        Condition::Down(RelayDown::Safety) => RelayState::Safety,
-        Condition::Down(_) => RelayState::Other,
+        Condition::Down(why) => relay_state(why),
     }
 }

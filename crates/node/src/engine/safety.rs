@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use tortalk_engine::{Core, LinkedTo, QueryError, stranger};
 use tortalk_mesh::{Read as _, Way as LinkWay};
 use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
@@ -9,10 +10,7 @@ use tortalk_tor::PortAddress;
 use tortalk_tor::service::ServiceState;
 use tortalk_tor::state::{self, Missing, State, Which};
 
-use super::Engine;
-use super::links::LinkedTo;
-use super::queries::QueryError;
-use super::render::stranger;
+use super::NodeDriver;
 use super::settings::{not_kept, refused};
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
@@ -22,17 +20,17 @@ use crate::control::protocol::{
 use crate::discovery::networks::TrustError;
 use crate::safety::Shown;
 
-impl Engine {
+impl NodeDriver {
     /// How it stands. Where the store fails the ways are left out: that is told by
     /// itself, and Safety is to be seen all the same.
-    pub(super) fn safety(&mut self) -> Safety {
+    pub(super) fn safety(&self, core: &mut Core) -> Safety {
         let shown = self.around.safety.shown();
         Safety {
             // req: TOR-08
             on: shown.on,
             switching: self.around.safety.wanted().on != shown.on,
             tor: tor_line(&shown.tor),
-            ways: self.ways(&shown).unwrap_or_default(),
+            ways: self.ways(core, &shown).unwrap_or_default(),
             networks: shown.networks,
             onion_service: match shown.onion_service {
                 ServiceState::None => OnionServiceState::None,
@@ -44,7 +42,7 @@ impl Engine {
     }
 
     /// Switches it, and has it so at the next start.
-    pub(super) fn set_safety(&mut self, on: bool) -> Result<Response, QueryError> {
+    pub(super) fn set_safety(&mut self, core: &mut Core, on: bool) -> Result<Response, QueryError> {
         // An unreadable file is reported below, when it cannot be written either.
         if on && let Ok(settings) = Settings::load(&self.settings_file()) {
             self.apply_tor_settings(&settings);
@@ -55,30 +53,35 @@ impl Engine {
             value: Value::Flag(on),
         };
         match change.write(&self.settings_file()) {
-            Ok(_) => self.want_safety(on),
+            Ok(_) => self.want_safety(core, on),
             // Whoever wants to be safe now is, whatever the disk says.
             Err(error) if on => {
-                self.want_safety(on);
+                self.want_safety(core, on);
                 return Err(QueryError::Refused(not_kept(&error)));
             }
             Err(error) => return Err(QueryError::Refused(refused(&error))),
         }
-        Ok(self.safety_answer())
+        Ok(self.safety_answer(core))
     }
 
     /// The user said so, and whoever opens connections is to know. Nothing but a request
     /// leads here.
     // req: TOR-09
-    pub(super) fn want_safety(&mut self, on: bool) {
+    pub(super) fn want_safety(&mut self, core: &mut Core, on: bool) {
         if self.around.safety.want(|wanted| wanted.on = on) {
             self.in_force.server.safety_mode = on;
         }
-        self.tell_safety();
+        self.tell_safety(core);
     }
 
     /// Trusts the network that an interface is on, or trusts it no more: at once, and at the
     /// next start.
-    pub(super) fn trust(&mut self, interface: &str, yes: bool) -> Result<Response, QueryError> {
+    pub(super) fn trust(
+        &mut self,
+        core: &mut Core,
+        interface: &str,
+        yes: bool,
+    ) -> Result<Response, QueryError> {
         let Some(networks) = &self.around.networks else { return Err(offline()) };
         let kept = networks.trust(interface, yes).map_err(|error| {
             let kind = match error {
@@ -103,40 +106,40 @@ impl Engine {
             let written = change.write(&self.settings_file());
             written.map_err(|error| QueryError::Refused(not_kept(&error)))?;
         }
-        Ok(Response::Safety(Box::new(Safety { networks: now, ..self.safety() })))
+        Ok(Response::Safety(Box::new(Safety { networks: now, ..self.safety(core) })))
     }
 
-    pub(super) fn new_circuits(&mut self) -> Result<Response, QueryError> {
+    pub(super) fn new_circuits(&mut self, core: &mut Core) -> Result<Response, QueryError> {
         if self.around.safety.is_alone() {
             return Err(offline());
         }
         self.around.safety.want(|wanted| wanted.circuits += 1);
-        Ok(self.safety_answer())
+        Ok(self.safety_answer(core))
     }
 
-    pub(super) fn safety_answer(&mut self) -> Response {
-        Response::Safety(Box::new(self.safety()))
+    pub(super) fn safety_answer(&self, core: &mut Core) -> Response {
+        Response::Safety(Box::new(self.safety(core)))
     }
 
     /// Tells whoever listens when something has changed.
-    pub(super) fn look_after_safety(&mut self) {
+    pub(super) fn look_after_safety(&mut self, core: &mut Core) {
         if self.around.safety.has_moved() {
-            self.tell_safety();
+            self.tell_safety(core);
         }
     }
 
-    fn tell_safety(&mut self) {
-        let safety = self.safety();
+    fn tell_safety(&mut self, core: &mut Core) {
+        let safety = self.safety(core);
         self.tell(NodeEvent::Safety(Box::new(safety)));
     }
 
     /// Relays of ours, then whoever is linked: each once, by the link that came last.
-    fn ways(&mut self, shown: &Shown) -> Result<Vec<WayLine>, StoreError> {
+    fn ways(&self, core: &mut Core, shown: &Shown) -> Result<Vec<WayLine>, StoreError> {
         let set = self.around.own_relays.iter().map(|own| shown.way_to(&own.authority));
-        let adopted = self.store.adopted_relays()?;
+        let adopted = core.store().adopted_relays()?;
         let adopted = adopted.iter().map(|relay| shown.way_to(&relay.authority()));
         let ways: Vec<Way> = set.chain(adopted).collect();
-        let relays = self.own_relays()?.into_iter().zip(ways);
+        let relays = self.own_relays(core)?.into_iter().zip(ways);
         let mut lines: Vec<WayLine> = relays
             .map(|(relay, way)| WayLine {
                 what: WayTo::Relay,
@@ -146,9 +149,9 @@ impl Engine {
             })
             .collect();
         let linked: BTreeMap<_, _> =
-            self.table.linked_to().map(|to| (to.identity, self.way_of(to))).collect();
+            core.links().map(|to| (to.identity, self.way_of(to))).collect();
         for (identity, way) in linked {
-            let (what, name) = match self.contact_name(&identity)? {
+            let (what, name) = match core.contact_name(&identity)? {
                 Some(name) => (WayTo::Contact, name),
                 None => (WayTo::Neighbour, stranger(&identity)),
             };

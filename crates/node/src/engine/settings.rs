@@ -7,15 +7,14 @@
 use std::path::PathBuf;
 
 use serde_json::Value as Json;
-use tortalk_mesh::{Command, Visibility};
+use tortalk_engine::{Core, Host, QueryError};
+use tortalk_mesh::{Command, MeshConfig, Visibility};
 use tortalk_settings::{
     Change, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
 };
 use tortalk_tor::check_bridge;
 
-use super::Engine;
-use super::queries::QueryError;
-use super::requests::{PlanError, Then};
+use super::NodeDriver;
 use crate::control::protocol::{
     ErrorKind, RelaySetting, Request, RequestError, Response, SettingsLine, Visible,
 };
@@ -55,7 +54,7 @@ impl Matter {
     }
 }
 
-impl Engine {
+impl NodeDriver {
     /// The settings as the file has them now.
     pub(super) fn settings(&self) -> Result<Response, QueryError> {
         let settings = Settings::load(&self.settings_file());
@@ -65,16 +64,15 @@ impl Engine {
 
     /// The command that a change becomes, where the machine has to know; `None` where
     /// it is only to be written. Refuses what the settings would refuse.
-    pub(super) fn plan_change(
+    pub(super) fn validate_change(
         &self,
         request: &Request,
-    ) -> Result<Option<(Command, Then)>, PlanError> {
-        let change = change_of(request).map_err(PlanError::Refused)?;
+    ) -> Result<Option<(Command, <Self as Host>::SettingsChange)>, RequestError> {
+        let change = change_of(request)?;
         let settings = change.check(&self.settings_file());
-        let settings = settings.map_err(|error| PlanError::Refused(refused(&error)))?;
-        let bad = |error: &dyn ToString| {
-            PlanError::Refused(RequestError::new(ErrorKind::BadSetting, error.to_string()))
-        };
+        let settings = settings.map_err(|error| refused(&error))?;
+        let bad =
+            |error: &dyn ToString| RequestError::new(ErrorKind::BadSetting, error.to_string());
         check_onions(&settings).map_err(|error| bad(&error))?;
         // What stood there at the start may stay, so that it can be mended one by one.
         let known = &self.in_force.tor.bridges;
@@ -93,28 +91,32 @@ impl Engine {
             },
             Matter::Relays | Matter::Safety | Matter::Start => return Ok(None),
         };
-        Ok(Some((command, Then::Changed(Box::new((change, settings))))))
+        Ok(Some((command, Box::new((change, settings)))))
     }
 
     /// Makes a change that the machine knows of hold for those that are built anew and
     /// for the next start.
-    pub(super) fn conclude_change(
+    pub(super) fn save_change(
         &mut self,
+        config: &mut MeshConfig,
         (change, settings): (Change, Settings),
     ) -> Result<Response, RequestError> {
         match Matter::of(&change) {
             Matter::Name => {
-                self.config.name = settings.user.username.clone().unwrap_or_default();
+                config.name = settings.user.username.clone().unwrap_or_default();
                 self.in_force.user = settings.user;
             }
-            Matter::Visibility => self.show_to(seen_by(settings.network.visibility)),
+            Matter::Visibility => {
+                config.visibility = seen_by(settings.network.visibility);
+                self.show_to(config.visibility);
+            }
             Matter::Carrying => {
-                self.config.carry = settings.network.carry;
+                config.carry = settings.network.carry;
                 self.in_force.network.carry = settings.network.carry;
             }
             Matter::Receipts => {
-                self.config.read_receipts = settings.messages.read_receipts;
-                self.config.request_receipts = settings.messages.request_receipts;
+                config.read_receipts = settings.messages.read_receipts;
+                config.request_receipts = settings.messages.request_receipts;
                 self.in_force.messages = settings.messages;
             }
             Matter::Relays | Matter::Safety | Matter::Start => {}
@@ -124,7 +126,11 @@ impl Engine {
     }
 
     /// Makes a change that the machine need not know of.
-    pub(super) fn change_settings(&mut self, request: &Request) -> Result<Response, QueryError> {
+    pub(super) fn change_settings(
+        &mut self,
+        core: &mut Core,
+        request: &Request,
+    ) -> Result<Response, QueryError> {
         let change = change_of(request).map_err(QueryError::Refused)?;
         let settings = change.write(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
@@ -135,7 +141,7 @@ impl Engine {
                 self.in_force.relays.clone_from(&settings.relays);
                 self.in_force.server.url.clone_from(&settings.server.url);
             }
-            Matter::Safety => self.want_safety(settings.server.safety_mode),
+            Matter::Safety => self.want_safety(core, settings.server.safety_mode),
             _ => {}
         }
         Ok(self.settings_line(&settings))
@@ -165,13 +171,25 @@ impl Engine {
 
     /// Others see this node so from now on.
     pub(super) fn show_to(&mut self, visibility: Visibility) {
-        self.config.visibility = visibility;
         self.in_force.network.visibility = match visibility {
             Visibility::Everyone => tortalk_settings::Visibility::Everyone,
             Visibility::Contacts => tortalk_settings::Visibility::Contacts,
             Visibility::Nobody => tortalk_settings::Visibility::Nobody,
         };
         self.around.visibility.send_replace(visibility);
+    }
+
+    /// Writes a setting that holds already, so that it holds after the next
+    /// start too.
+    pub(super) fn keep_setting(
+        &self,
+        section: &str,
+        key: &str,
+        value: String,
+    ) -> Result<(), RequestError> {
+        let written =
+            tortalk_settings::set(&self.settings_file(), section, key, &Value::Text(value));
+        written.map(drop).map_err(|error| not_kept(&error))
     }
 
     pub(super) fn settings_file(&self) -> PathBuf {
@@ -277,6 +295,15 @@ pub(crate) const fn seen_by(visibility: tortalk_settings::Visibility) -> Visibil
         tortalk_settings::Visibility::Everyone => Visibility::Everyone,
         tortalk_settings::Visibility::Contacts => Visibility::Contacts,
         tortalk_settings::Visibility::Nobody => Visibility::Nobody,
+    }
+}
+
+/// The word for it in the settings.
+pub(super) const fn word(value: Visibility) -> &'static str {
+    match value {
+        Visibility::Everyone => "everyone",
+        Visibility::Contacts => "contacts",
+        Visibility::Nobody => "nobody",
     }
 }
 

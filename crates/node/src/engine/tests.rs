@@ -1,5 +1,3 @@
-mod keys;
-mod names;
 mod programs;
 mod safety;
 
@@ -7,21 +5,20 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 use tokio::sync::Notify;
-use tortalk_mesh::Visibility;
-use tortalk_model::{DeviceId, InstanceId, UnixMillis};
-use tortalk_sqlite::StoreFault;
-use tortalk_testkit::disk::{Fault, failing};
+use tortalk_mesh::{Visibility, Write};
+use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
 
 use super::*;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::ErrorKind;
+use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
 use crate::links::LinkOrder;
 use crate::profile::{self, Argon2Cost, NewProfile};
 
 /// An engine that the test drives by hand.
 struct Bench {
-    engine: Engine,
+    node: EventLoop,
     events: broadcast::Receiver<EventLine>,
     inputs: mpsc::Sender<EngineInput>,
     _runtime: tokio::runtime::Runtime,
@@ -30,11 +27,7 @@ struct Bench {
 
 impl Bench {
     fn new() -> Self {
-        Self::made_at(UnixMillis(unix_now()))
-    }
-
-    /// With a profile that was made at some time.
-    fn made_at(made: UnixMillis) -> Self {
+        let made = UnixMillis(unix_now());
         let dir = TempDir::new().unwrap();
         let path = dir.path().join("profile");
         let new = NewProfile {
@@ -78,16 +71,17 @@ impl Bench {
             onions: Arc::default(),
             about: About { dir: path, port: 0, started_at: unix_now() },
         };
-        let engine = Engine::new(store, profile, config, around).unwrap();
-        let mut bench = Self { engine, events, inputs: to_engine, _runtime: runtime, _dir: dir };
-        bench.engine.batch(None).unwrap();
+        let node = EventLoop::new(store, profile, config, around).unwrap();
+        let mut bench = Self { node, events, inputs: to_engine, _runtime: runtime, _dir: dir };
+        bench.node.engine.run_batch().unwrap();
         bench
     }
 
     fn ask(&mut self, request: Request) -> Result<Response, RequestError> {
         let (request, mut answered) = asked(1, request);
-        self.engine.batch(Some(request)).unwrap();
-        self.engine.answer(Duration::MAX).unwrap();
+        assert!(self.inputs.try_send(request).is_ok(), "there is room");
+        self.node.engine.run_batch().unwrap();
+        self.node.answer(Duration::MAX).unwrap();
         answered.try_recv().expect("an answer at once")
     }
 
@@ -111,7 +105,7 @@ impl Bench {
         let up = EngineInput::LinkUp {
             link: LinkId(number),
             orders,
-            own: self.engine.config.instance_id,
+            own: self.node.engine.core().config().instance_id,
             role: Role::Responder,
             peer: PeerAuth {
                 identity,
@@ -121,41 +115,29 @@ impl Bench {
             handshake_hash: [0; 64],
             way: Way::Address(([192, 0, 2, 1], 45_454).into()),
         };
-        self.engine.batch(Some(up)).unwrap();
+        assert!(self.inputs.try_send(up).is_ok(), "there is room");
+        self.node.engine.run_batch().unwrap();
         given
+    }
+
+    fn driver(&mut self) -> &mut NodeDriver {
+        self.node.engine.driver_mut()
+    }
+
+    /// Stops the engine, commits `writes` to its store and starts it again.
+    fn restart_with(self, writes: &[Write]) -> Self {
+        let config = self.node.engine.core().config().clone();
+        let NodeDriver { around, profile, .. } = self.node.engine.shut_down();
+        let mut store =
+            Store::open(profile.store_path(), profile.key().clone(), Box::new(OsEntropy)).unwrap();
+        store.begin().unwrap();
+        store.apply(writes).unwrap();
+        store.commit().unwrap();
+        Self { node: EventLoop::new(store, profile, config, around).unwrap(), ..self }
     }
 
     fn told(&mut self) -> Vec<NodeEvent> {
         std::iter::from_fn(|| self.events.try_recv().ok()).map(|line| line.event).collect()
-    }
-
-    /// Opens the store anew, as a start does, after another program has run `sql` on its file.
-    fn reopen_after(&mut self, sql: &str) {
-        let (path, key) =
-            (self.engine.profile.store_path().to_owned(), self.engine.profile.key().clone());
-        let aside = TempDir::new().unwrap();
-        let other = Store::create(&aside.path().join("other"), key.clone(), Box::new(OsEntropy));
-        drop(core::mem::replace(&mut self.engine.store, other.unwrap()));
-        rusqlite::Connection::open(&path).unwrap().execute_batch(sql).unwrap();
-        self.engine.store = Store::open(&path, key, Box::new(OsEntropy)).unwrap();
-    }
-
-    /// Lets the pause after a failure be over; how long it was still.
-    fn wait_out_the_pause(&self) -> Duration {
-        let clock = &self.engine.around.clock;
-        let now = clock.mono();
-        let until = self.engine.state.next_try(now).expect("the store has failed");
-        clock.advance(until.0 - now.0);
-        until.since(now)
-    }
-
-    /// How many stand in SQLite's log: the last frame of each says how large the database is.
-    fn commits(&self) -> usize {
-        let log =
-            std::fs::read(format!("{}-wal", self.engine.profile.store_path().display())).unwrap();
-        let (header, frames) = log.split_at(32);
-        let page_bytes = u32::from_be_bytes(header[8..12].try_into().unwrap()) as usize;
-        frames.chunks(24 + page_bytes).filter(|frame| frame[4..8] != [0; 4]).count()
     }
 }
 
@@ -164,234 +146,17 @@ type Answered = oneshot::Receiver<Result<Response, RequestError>>;
 /// A request of the asker with this number.
 fn asked(asker: u64, request: Request) -> (EngineInput, Answered) {
     let (answer, answered) = oneshot::channel();
-    (EngineInput::Request(Asker(asker), Box::new(request), answer), answered)
-}
-
-fn send(text: &str) -> Request {
-    Request::Send { to: "p7".to_owned(), text: text.to_owned() }
-}
-
-fn history() -> Request {
-    Request::History {
-        with: None,
-        before: None,
-        below: None,
-        after: None,
-        limit: None,
-        search: None,
-    }
-}
-
-// req: GSP-01, GSP-02
-#[test]
-fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
-    let mut bench = Bench::new();
-    let peer = bench.add(7);
-    let mut before = bench.link_up(1, peer);
-    assert!(matches!(before.try_recv(), Ok(LinkOrder::Admit)));
-    while before.try_recv().is_ok() {}
-    bench.told();
-
-    let Some(disk) = failing(Fault::Full) else { return };
-    let refused = bench.ask(send("lost?")).unwrap_err();
-    assert_eq!(refused.kind, ErrorKind::StoreFailed);
-    assert_eq!(
-        refused.message,
-        "nothing was stored: the disk is full: free some space and try again"
-    );
-    let told = bench.told();
-    assert!(told.iter().any(|event| matches!(event, NodeEvent::StoreFailed { .. })), "{told:?}");
-    assert!(told.iter().any(|event| matches!(event, NodeEvent::PeerDown { .. })), "{told:?}");
-    assert!(!told.iter().any(|event| matches!(event, NodeEvent::State { .. })), "{told:?}");
-    assert!(matches!(before.try_recv(), Ok(LinkOrder::Close(_))), "the link is closed");
-    assert!(before.try_recv().is_err(), "and told nothing more");
-
-    // Reading goes on, links are turned away, and the line is not repeated.
-    assert_eq!(bench.ask(history()), Ok(Response::History { messages: Vec::new() }));
-    let Ok(Response::Status(status)) = bench.ask(Request::Status) else { panic!("no status") };
-    assert!(status.store_failed.is_some_and(|line| line.contains("disk is full")));
-    let mut turned_away = bench.link_up(2, peer);
-    assert!(matches!(turned_away.try_recv(), Ok(LinkOrder::Close(_))));
-    assert_eq!(bench.ask(send("again")).unwrap_err().kind, ErrorKind::StoreFailed);
-    assert!(bench.told().is_empty());
-
-    // There is room again: the next request finds out, at once.
-    drop(disk);
-    assert!(matches!(bench.ask(send("kept")), Ok(Response::Queued(_))));
-    assert!(bench.told().contains(&NodeEvent::StoreWorks));
-    let Ok(Response::History { messages }) = bench.ask(history()) else { panic!("no history") };
-    assert_eq!(messages.len(), 1);
-    assert_eq!(messages[0].text.as_deref(), Some("kept"));
-    let mut after = bench.link_up(3, peer);
-    assert!(matches!(after.try_recv(), Ok(LinkOrder::Admit)));
+    (EngineInput::Request(Asker::new(asker), Box::new(request), answer), answered)
 }
 
 #[test]
-fn links_are_let_in_again_after_a_pause_that_grows() {
+fn the_loop_does_not_rest_while_queries_wait() {
     let mut bench = Bench::new();
-    let peer = bench.add(7);
-    let Some(disk) = failing(Fault::Broken) else { return };
-    bench.ask(send("x")).unwrap_err();
-    let first = bench.wait_out_the_pause();
-    bench.ask(send("x")).unwrap_err();
-    let second = bench.wait_out_the_pause();
-    assert!(second > first + Duration::from_millis(500), "{first:?} {second:?}");
-    drop(disk);
-    bench.wait_out_the_pause();
-    let mut given = bench.link_up(1, peer);
-    assert!(matches!(given.try_recv(), Ok(LinkOrder::Admit)));
-}
-
-#[test]
-fn a_damaged_database_ends_the_engine_with_its_line() {
-    let mut bench = Bench::new();
-    bench.add(7);
-    bench.reopen_after("ALTER TABLE message RENAME COLUMN shown TO lost");
-    let (request, mut answered) = asked(1, send("x"));
-    let ended = bench.engine.batch(Some(request));
-    assert_eq!(ended, Err(StoreError::Fault(StoreFault::Damaged)));
-    let refused = answered.try_recv().unwrap().unwrap_err();
-    assert!(refused.message.contains("damaged"), "{}", refused.message);
-}
-
-#[test]
-fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
-    let mut bench = Bench::new();
-    let peer = bench.add(7).to_string();
-    bench.told();
-    let hide = "ALTER TABLE message RENAME TO m; ALTER TABLE unread RENAME TO u;";
-    let mend = "DROP VIEW message; DROP VIEW unread;
-        ALTER TABLE m RENAME TO message; ALTER TABLE u RENAME TO unread;";
-    // A number that overflows is an error like any other; a text in its place is damage.
-    for (value, is_damage, name) in [("abs(1 << 63)", false, "P7"), ("'text'", true, "p7")] {
-        let (text, mut sent) = asked(1, send("kept"));
-        let (name, mut renamed) = asked(1, Request::Rename { who: "p7".into(), name: name.into() });
-        assert!(bench.inputs.try_send(name).is_ok(), "there is room");
-        let mut batch = Batch::default();
-        bench.engine.fill(&mut batch, Some(text)).unwrap();
-        bench.engine.make_durable(&mut batch).unwrap();
-        bench.reopen_after(&format!(
-            "{hide}
-            CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
-            CREATE VIEW unread AS SELECT person, {value} AS count FROM m;"
-        ));
-        // What is damaged ends the engine, but only when all is said.
-        let ended = bench.engine.dispatch(batch);
-        assert_eq!(ended.is_err(), is_damage, "{ended:?}");
-        assert!(matches!(sent.try_recv(), Ok(Ok(Response::Queued(_)))), "{sent:?}");
-        match renamed.try_recv() {
-            Ok(Ok(Response::Contact { contact })) => assert_eq!(contact.identity, peer),
-            other => panic!("{other:?}"),
-        }
-        // Whoever listens is told to look again, in place of what cannot be shown.
-        let told = bench.told();
-        assert!(matches!(told[..], [NodeEvent::Missed { count: 1.. }]), "{told:?}");
-        bench.reopen_after(mend);
-    }
-    assert_eq!(bench.ask(history()).map(count), Ok(2), "each text is there once");
-}
-
-#[test]
-fn whoever_asks_much_waits_for_it_alone() {
-    let mut bench = Bench::new();
-    bench.add(7);
-    let mut much: Vec<Answered> = Vec::new();
-    for _ in 0..64 {
-        let (question, answered) = asked(1, history());
-        bench.engine.batch(Some(question)).unwrap();
-        much.push(answered);
-    }
-    let (question, mut status) = asked(2, Request::Status);
-    bench.engine.batch(Some(question)).unwrap();
-    // One that is answered is followed by one of somebody else, and by all that is there.
-    bench.engine.answer(Duration::ZERO).unwrap();
-    assert!(status.try_recv().is_err());
-    bench.engine.answer(Duration::ZERO).unwrap();
+    let (question, mut status) = asked(1, Request::Status);
+    assert!(bench.inputs.try_send(question).is_ok(), "there is room");
+    assert!(matches!(bench.node.wait(), Woken::Input));
+    bench.node.engine.run_batch().unwrap();
+    assert!(matches!(bench.node.wait(), Woken::Question | Woken::Deadline));
+    bench.node.answer(Duration::ZERO).unwrap();
     assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
-    assert_eq!(much.iter_mut().filter_map(|answer| answer.try_recv().ok()).count(), 1);
-    let next = bench.engine.wait();
-    assert!(matches!(next, Woken::Question | Woken::Deadline), "it does not rest");
-    // Who has gone away is not answered, and holds up nobody.
-    drop(much);
-    let (question, mut status) = asked(2, Request::Status);
-    bench.engine.batch(Some(question)).unwrap();
-    bench.engine.answer(Duration::ZERO).unwrap();
-    assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
-    bench.engine.answer(Duration::MAX).unwrap();
-    assert!(bench.engine.questions.is_empty());
-}
-
-// req: DSC-25
-#[test]
-fn a_hint_changes_nothing_that_is_stored_and_no_link() {
-    let mut bench = Bench::new();
-    let peer = bench.add(7);
-    let mut orders = bench.link_up(1, peer);
-    while orders.try_recv().is_ok() {}
-    let before = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
-    let address = ([192, 0, 2, 1], 45_454).into();
-    for instance_id in [InstanceId::from_bytes([2; 16]), InstanceId::from_bytes([9; 16])] {
-        let heard = Input::Heard { address, instance_id };
-        bench.engine.batch(Some(EngineInput::Mesh(heard))).unwrap();
-        bench.engine.batch(Some(EngineInput::Mesh(Input::Neighbour { address }))).unwrap();
-    }
-    let after = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
-    assert_eq!(before, after);
-    assert!(orders.try_recv().is_err(), "the link is told nothing");
-}
-
-#[test]
-fn what_is_there_shares_one_commit_and_a_question_needs_none() {
-    let mut bench = Bench::new();
-    bench.add(7);
-    let before = bench.commits();
-    bench.ask(history()).unwrap();
-    bench.ask(Request::Nearby).unwrap();
-    assert_eq!(bench.commits(), before, "nothing was written");
-
-    let mut answers = Vec::new();
-    for number in 0..100 {
-        let (request, answered) = asked(1, send(&number.to_string()));
-        assert!(bench.inputs.try_send(request).is_ok(), "there is room");
-        answers.push(answered);
-    }
-    assert_eq!(bench.ask(history()).map(count), Ok(50), "the newest fifty of a hundred");
-    assert_eq!(bench.commits(), before + 1);
-    assert!(answers.iter_mut().all(|answer| matches!(answer.try_recv(), Ok(Ok(_)))));
-}
-
-fn count(response: Response) -> usize {
-    match response {
-        Response::History { messages } => messages.len(),
-        other => panic!("{other:?}"),
-    }
-}
-
-#[test]
-fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
-    let mut bench = Bench::new();
-    bench.add(7);
-    bench.ask(send("the quick fox")).unwrap();
-    bench.reopen_after("");
-    let [mut found, mut later] = [(); 2].map(|()| {
-        let Request::History { with, before, below, after, limit, .. } = history() else {
-            panic!()
-        };
-        let search = Some("fox".to_owned());
-        let search = Request::History { with, before, below, after, limit, search };
-        let (search, found) = asked(1, search);
-        bench.engine.batch(Some(search)).unwrap();
-        found
-    });
-    bench.engine.answer(Duration::MAX).unwrap();
-    assert!(found.try_recv().is_err());
-    assert!(matches!(bench.ask(Request::Status), Ok(Response::Status(_))));
-    while bench.engine.store.has_work() {
-        bench.engine.work_beside();
-    }
-    // One by one, in their order.
-    bench.engine.answer(Duration::ZERO).unwrap();
-    assert!(later.try_recv().is_err());
-    let Ok(Ok(Response::History { messages })) = found.try_recv() else { panic!("no answer") };
-    assert_eq!(messages.len(), 1);
 }

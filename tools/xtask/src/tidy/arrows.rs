@@ -22,10 +22,14 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("store", &["mesh", "sqlite", "model", "keys", "seal", "alike"]),
     ("profile", &["store", "mesh", "sqlite", "settings", "seal", "keys", "model"]),
     (
+        "engine",
+        &["api", "profile", "store", "mesh", "sqlite", "wire", "seal", "keys", "model", "alike"],
+    ),
+    (
         "node",
         &[
             "mesh", "link", "wire", "seal", "keys", "model", "store", "sqlite", "settings", "rpc",
-            "tor", "alike", "api", "profile",
+            "tor", "alike", "api", "profile", "engine",
         ],
     ),
     ("relay", &["rpc", "wire", "keys", "model", "sqlite", "tor"]),
@@ -76,6 +80,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("link", &["blake2", "orion", "snow", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
     ("mesh", &["thiserror", "zeroize"]),
     ("api", &["serde", "serde_json", "thiserror"]),
+    ("engine", &["data-encoding", "thiserror", "tracing"]),
     ("alike", &["icu_casemap", "icu_normalizer"]),
 ];
 

@@ -5,6 +5,7 @@ use std::fs;
 use serde_json::json;
 use tokio::sync::watch;
 use tortalk_settings::SETTINGS_FILE;
+use tortalk_testkit::disk::{Fault, failing};
 use tortalk_tor::PortAddress;
 use tortalk_tor::service::ServiceState;
 use tortalk_tor::state::{HeldUp, Missing, State, Which};
@@ -24,9 +25,9 @@ struct Outlet {
 impl Bench {
     fn followed(on: bool) -> (Self, Outlet) {
         let mut bench = Self::new();
-        bench.engine.in_force.server.safety_mode = on;
-        let (switch, wanted, shown) = Switch::new(&bench.engine.in_force);
-        bench.engine.around.safety = switch;
+        bench.driver().in_force.server.safety_mode = on;
+        let (switch, wanted, shown) = Switch::new(&bench.driver().in_force);
+        bench.driver().around.safety = switch;
         (bench, Outlet { wanted, shown })
     }
 
@@ -38,13 +39,14 @@ impl Bench {
     }
 
     fn says_in_the_file(&self) -> bool {
-        let file = self.engine.profile.dir().join(SETTINGS_FILE);
+        let file = self.node.engine.driver().profile.dir().join(SETTINGS_FILE);
         Settings::load(&file).unwrap().server.safety_mode
     }
 
     /// What listeners heard of it.
     fn heard(&mut self) -> Vec<Safety> {
-        self.engine.look_after_safety();
+        let (driver, core) = self.node.engine.parts_mut();
+        driver.look_after_safety(core);
         let told = self.told().into_iter();
         told.filter_map(|event| match event {
             NodeEvent::Safety(safety) => Some(*safety),
@@ -96,7 +98,7 @@ fn nothing_that_fails_switches_safety_off() {
         });
         assert!(bench.heard().iter().all(|safety| safety.on && !safety.switching));
         let Some(disk) = failing(Fault::Full) else { return };
-        bench.ask(send("x")).unwrap_err();
+        bench.ask(Request::Send { to: "p7".to_owned(), text: "x".to_owned() }).unwrap_err();
         drop(disk);
         assert!(bench.safety(Request::Safety).on);
         assert!(outlet.wanted.borrow().on && bench.says_in_the_file());
@@ -163,7 +165,7 @@ fn each_connection_says_which_way_it_goes() {
         "[[relays]]\nurl = \"https://relay.test:1\"\n[[relays]]\nurl = \"http://127.0.0.1:2\"\n\
          [[relays]]\nurl = \"http://{onion}:3\"\n"
     );
-    bench.engine.around.own_relays = own_relays(&Settings::parse(&relays).unwrap());
+    bench.driver().around.own_relays = own_relays(&Settings::parse(&relays).unwrap());
     let mut ways = |what: WayTo| -> Vec<_> {
         let ways = bench.safety(Request::Safety).ways.into_iter();
         ways.filter(|way| way.what == what).map(|way| (way.name, way.way, way.up)).collect()
@@ -224,7 +226,7 @@ fn without_a_network_what_is_wanted_is_so() {
 #[test]
 fn who_wants_safety_has_it_though_it_cannot_be_written_down() {
     let (mut bench, outlet) = Bench::followed(false);
-    let file = bench.engine.profile.dir().join(SETTINGS_FILE);
+    let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     fs::write(&file, "[server]\nsafety_mod = true\n").unwrap();
     let refused = bench.ask(Request::SetSafety { on: true }).unwrap_err();
     assert!(refused.message.starts_with("it holds until the node ends"), "{}", refused.message);
@@ -257,9 +259,9 @@ fn a_network_is_trusted_at_once_and_at_the_next_start() {
     let trust = |yes| Request::Trust { interface: "wlan0".into(), yes };
     let mut bench = Bench::new();
     assert_eq!(bench.ask(trust(true)).unwrap_err().kind, protocol::ErrorKind::Offline);
-    bench.engine.around.networks = Some(Networks::with_one(true));
+    bench.driver().around.networks = Some(Networks::with_one(true));
     let kept = |bench: &Bench| {
-        let file = bench.engine.profile.dir().join(SETTINGS_FILE);
+        let file = bench.node.engine.driver().profile.dir().join(SETTINGS_FILE);
         let networks = Settings::load(&file).unwrap().network.trusted;
         networks.iter().map(ToString::to_string).collect::<Vec<_>>()
     };
@@ -280,9 +282,9 @@ fn a_network_is_trusted_at_once_and_at_the_next_start() {
 #[test]
 fn a_network_without_a_gateway_does_not_get_into_the_settings() {
     let mut bench = Bench::new();
-    bench.engine.around.networks = Some(Networks::with_one(false));
+    bench.driver().around.networks = Some(Networks::with_one(false));
     let safety = bench.safety(Request::Trust { interface: "wlan0".into(), yes: true });
     assert!(safety.networks[0].trusted);
-    let file = bench.engine.profile.dir().join(SETTINGS_FILE);
+    let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     assert_eq!(Settings::load(&file).unwrap().network.trusted, []);
 }

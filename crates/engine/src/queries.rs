@@ -1,25 +1,22 @@
 //! Answers from what is committed.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use data_encoding::BASE64;
+use tortalk_api::protocol::{
+    Address, CarriedLine, ChatLine, ErrorKind, EvidenceLine, HISTORY_BYTES_MAX, MessageLine,
+    NearbyLine, OwnCard, Request, RequestError, Response, SafetyNumber, Status,
+};
 use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
 use tortalk_mesh::{Nearby, Read as _, Standing};
 use tortalk_model::IdentityKey;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
-use super::failure::is_beyond_use;
-use super::render::relays_in_card;
-use super::requests::{PlanError, message_id, visible};
-use super::{Answering, Engine};
-use crate::control::protocol::{
-    Address, CarriedLine, ChatLine, ErrorKind, EvidenceLine, HISTORY_BYTES_MAX, MessageLine,
-    NearbyLine, OwnCard, Request, RequestError, Response, SafetyNumber, Status,
-};
-use crate::entropy::OsEntropy;
-use crate::profile::NoteError;
+use crate::failure::is_beyond_use;
+use crate::render::relays_in_card;
+use crate::requests::{PlanError, message_id, visible};
+use crate::{Driver, Engine, Responder as _};
 
 /// Messages in a history that says nothing else, and in any.
 const HISTORY_USUAL: usize = 50;
@@ -30,12 +27,22 @@ const HISTORY_MAX: usize = 500;
 const CHAT_CHARS_MAX: usize = 200;
 
 /// Why there is no answer.
-pub(super) enum QueryError {
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum QueryError {
+    /// The request is invalid or cannot be executed.
     Refused(RequestError),
+    /// The store cannot be read.
     Store(StoreError),
 }
 
 impl QueryError {
+    /// The error for a request that neither the engine nor its host implements.
+    pub fn unsupported() -> Self {
+        let message = "this version cannot answer that: update it";
+        Self::Refused(RequestError::new(ErrorKind::BadRequest, message))
+    }
+
     /// What the node cannot go on with.
     fn fatal(&self) -> Option<StoreError> {
         match self {
@@ -71,26 +78,25 @@ impl From<QueryError> for RequestError {
     }
 }
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// Answers a request that the machine has no part in.
     ///
     /// # Errors
     /// When the store is found to be beyond use. Whoever asked is told that.
-    pub(super) fn reply(
+    pub(crate) fn reply(
         &mut self,
         request: &Request,
-        answering: Answering,
+        responder: D::Responder,
     ) -> Result<(), StoreError> {
         let answered = self.query(request);
         let fatal = answered.as_ref().err().and_then(QueryError::fatal);
-        let _gave_up = answering.send(answered.map_err(Into::into));
+        responder.respond(answered.map_err(Into::into));
         fatal.map_or(Ok(()), Err)
     }
 
     fn query(&mut self, request: &Request) -> Result<Response, QueryError> {
         match request {
             Request::Status => self.status(),
-            Request::Diagnose => Ok(self.diagnosis()?),
             Request::Address => Ok(self.address()?),
             Request::RenewAddress => self.renew_address(),
             Request::OwnCard => self.own_card(),
@@ -101,15 +107,19 @@ impl Engine {
                 Ok(Response::Contact { contact })
             }
             Request::Requests => {
-                let requests = self.store.requests()?;
-                let requests = requests.iter().map(super::render::requested_line).collect();
+                let requests = self.core.store.requests()?;
+                let requests = requests.iter().map(crate::render::requested_line).collect();
                 Ok(Response::Requests { requests })
             }
             Request::SafetyNumber { who } => self.safety_number(who),
             Request::ContactRelays { who } => {
                 let identity = self.who(who)?;
-                let relays = relays_in_card(self.contact(&identity)?.ok_or_else(not_a_contact)?);
-                let relays = relays.iter().map(|relay| self.contact_relay(relay)).collect();
+                let relays =
+                    relays_in_card(self.core.contact(&identity)?.ok_or_else(not_a_contact)?);
+                let relays = relays
+                    .iter()
+                    .map(|relay| self.driver.contact_relay_status(&self.core, relay))
+                    .collect();
                 Ok(Response::ContactRelays { relays })
             }
             Request::Nearby => Ok(self.people()),
@@ -123,80 +133,60 @@ impl Engine {
                 let rows = Rows { before: *before, below: *below, after: *after };
                 self.history(with.as_deref(), rows, limit, search.as_deref())
             }
-            Request::Keep { key, text } => {
-                self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
-                Ok(Response::Done {})
-            }
-            Request::Kept { key } => {
-                Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
-            }
-            Request::Settings => self.settings(),
-            Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
-                Ok(self.change_settings(request)?)
-            }
             Request::Message { id } => self.message(id),
-            Request::Safety => Ok(self.safety_answer()),
-            Request::SetSafety { on } => self.set_safety(*on),
-            Request::NewCircuits => self.new_circuits(),
-            Request::Trust { interface, yes } => self.trust(interface, *yes),
-            _ => {
-                let message = "this version cannot answer that: update it";
-                Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)))
-            }
+            _ => self.driver.handle_request(&mut self.core, request),
         }
-    }
-
-    /// Who is linked; nobody while the machine is not to be relied on.
-    pub(super) fn nearby(&self) -> Vec<Nearby> {
-        if self.state.is_stale() { Vec::new() } else { self.mesh.nearby() }
     }
 
     fn status(&mut self) -> Result<Response, QueryError> {
-        let nearby = self.nearby();
+        let nearby = self.core.nearby();
         let contacts_linked = nearby.iter().filter(|person| person.contact).count();
         let accepted = |contact: &&tortalk_mesh::Contact| contact.standing == Standing::Accepted;
-        let contacts = self.contacts()?.all().iter().filter(accepted).count();
-        let unread = self.store.unread()?.into_iter().map(|(_, count)| count).sum();
+        let contacts = self.core.contacts()?.all().iter().filter(accepted).count();
+        let unread = self.core.store.unread()?.into_iter().map(|(_, count)| count).sum();
         let mut carried = CarriedLine::default();
-        for of_giver in self.store.carried()? {
+        for of_giver in self.core.store.carried()? {
             carried.envelopes += of_giver.envelopes;
             carried.bytes += of_giver.bytes;
         }
-        let about = &self.around.about;
-        Ok(Response::Status(Box::new(Status {
+        let mut status = Status {
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            pid: std::process::id(),
-            name: self.config.name.clone(),
+            pid: 0,
+            name: self.core.config.name.clone(),
             identity: self.me().to_string(),
-            instance: self.config.instance_id.to_string(),
-            port: about.port,
-            visibility: visible(self.config.visibility),
-            profile: about.dir.display().to_string(),
-            started_at: about.started_at,
-            now: self.around.clock.wall().0,
+            instance: self.core.config.instance_id.to_string(),
+            port: 0,
+            visibility: visible(self.core.config.visibility),
+            profile: String::new(),
+            started_at: 0,
+            now: self.driver.now().wall.0,
             contacts,
             contacts_linked,
             strangers_linked: nearby.len() - contacts_linked,
             unread,
             carried,
-            waiting: self.store.waiting()?,
-            store_failed: self.state.fault().map(str::to_owned),
-            elsewhere: self.mesh.elsewhere().map(super::copies::shown),
-            recovery: Some(self.profile.has_recovery()),
-            relays: self.own_relays()?,
-        })))
+            waiting: self.core.store.waiting()?,
+            store_failed: self.core.state.fault().map(str::to_owned),
+            elsewhere: self.core.mesh.elsewhere().map(crate::restore::shown),
+            recovery: Some(self.driver.keys().has_recovery()),
+            relays: Vec::new(),
+        };
+        self.driver.complete_status(&self.core, &mut status)?;
+        Ok(Response::Status(Box::new(status)))
     }
 
     fn address(&self) -> Result<Response, StoreError> {
         let identity = self.me();
-        let relays =
-            self.config.relays_for_invite(self.keyring.intro_mailbox.public(), &self.store)?;
-        let named = relays.iter().map(super::relays::where_is).collect();
-        let lacks = self.relays_left_out(&relays);
+        let relays = self
+            .core
+            .config
+            .relays_for_invite(self.core.keyring.intro_mailbox.public(), &self.core.store)?;
+        let named = relays.iter().map(crate::relays::where_is).collect();
+        let lacks = self.driver.relays_missing_from_invite(&relays);
         let invite = Invite::Full {
             identity,
-            intro_mailbox: self.keyring.intro_mailbox.public(),
-            read_key: self.keyring.intro_read_key,
+            intro_mailbox: self.core.keyring.intro_mailbox.public(),
+            read_key: self.core.keyring.intro_read_key,
             relays,
         };
         Ok(Response::Address(Address {
@@ -211,17 +201,17 @@ impl Engine {
     /// The machine gets the new mailbox right after this.
     // req: REQ-37
     fn renew_address(&mut self) -> Result<Response, QueryError> {
-        self.profile.renew_address(&mut OsEntropy).map_err(|error| {
+        self.driver.keys().renew_address(&mut *self.entropy).map_err(|error| {
             let message = format!("the address is the old one: {error}");
             QueryError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
-        self.keyring = Arc::new(self.profile.keyring(self.store.store_id()));
+        self.reload_keyring();
         self.key_looks.renewed();
         Ok(self.address()?)
     }
 
     fn own_card(&self) -> Result<Response, QueryError> {
-        let cards = self.store.own_cards()?.ok_or_else(|| {
+        let cards = self.core.store.own_cards()?.ok_or_else(|| {
             let message = "there is no card yet: ask again in a moment";
             QueryError::Refused(RequestError::new(ErrorKind::Other, message))
         })?;
@@ -235,7 +225,7 @@ impl Engine {
             let message = "this is your own address: a safety number is for two people";
             return Err(QueryError::Refused(RequestError::new(ErrorKind::Yourself, message)));
         }
-        let verified = self.contact(&identity)?.is_some_and(|contact| contact.verified);
+        let verified = self.core.contact(&identity)?.is_some_and(|contact| contact.verified);
         Ok(Response::SafetyNumber(SafetyNumber {
             number: safety_number(&me, &identity),
             identity: identity.to_string(),
@@ -254,18 +244,18 @@ impl Engine {
                 wants_contact: person.accepted_us && !person.contact,
             }
         };
-        Response::Nearby { people: self.nearby().into_iter().map(line).collect() }
+        Response::Nearby { people: self.core.nearby().into_iter().map(line).collect() }
     }
 
     fn chats(&mut self) -> Result<Response, QueryError> {
-        let newest = self.store.newest()?;
-        let contacts = self.contacts()?.all().iter();
+        let newest = self.core.store.newest()?;
+        let contacts = self.core.contacts()?.all().iter();
         let names: BTreeMap<IdentityKey, &str> =
             contacts.map(|contact| (contact.identity, contact.name.as_str())).collect();
         let line = |entry: &HistoryEntry| {
             let name = names.get(&entry.contact).map(|name| (*name).to_owned());
-            let name = name.unwrap_or_else(|| super::render::stranger(&entry.contact));
-            let mut last = super::render::history_line(entry, name);
+            let name = name.unwrap_or_else(|| crate::render::stranger(&entry.contact));
+            let mut last = crate::render::history_line(entry, name);
             last.text = last.text.map(|text| text.chars().take(CHAT_CHARS_MAX).collect());
             ChatLine { identity: last.identity.clone(), last }
         };
@@ -281,8 +271,8 @@ impl Engine {
     ) -> Result<Response, QueryError> {
         let with = with.map(|who| self.who(who)).transpose()?;
         let mut entries = match search {
-            None => self.store.history(with.as_ref(), rows, limit)?,
-            Some(words) => self.store.search(words, with.as_ref(), rows, limit)?,
+            None => self.core.store.history(with.as_ref(), rows, limit)?,
+            Some(words) => self.core.store.search(words, with.as_ref(), rows, limit)?,
         };
         // What there is no room for is at the end where the next page begins.
         let forward = rows.is_forward();
@@ -294,7 +284,7 @@ impl Engine {
         for entry in entries {
             let mut line = self.history_line(&entry)?;
             if tells_places {
-                line.under = Some(self.store.stands_under(&entry)?.unwrap_or(0));
+                line.under = Some(self.core.store.stands_under(&entry)?.unwrap_or(0));
             }
             bytes += line.text.as_ref().map_or(0, String::len);
             if bytes > HISTORY_BYTES_MAX && !messages.is_empty() {
@@ -313,10 +303,10 @@ impl Engine {
             let message = "there is no such message: `history` shows the ids";
             QueryError::Refused(RequestError::new(ErrorKind::NoSuchMessage, message))
         };
-        let entry = self.store.message(&message_id(id)?)?.ok_or_else(no_such)?;
+        let entry = self.core.store.message(&message_id(id)?)?.ok_or_else(no_such)?;
         let mut message = self.history_line(&entry)?;
         message.evidence = self.evidence_lines(&entry)?;
-        for (relay, at) in self.mesh.relays_without_room(&message_id(id)?, &self.store)? {
+        for (relay, at) in self.core.mesh.relays_without_room(&message_id(id)?, &self.core.store)? {
             let (kind, peer) = ("no_room".to_owned(), Some(relay.to_string()));
             message.evidence.push(EvidenceLine { kind, at: at.0, peer, name: None });
         }
@@ -325,22 +315,13 @@ impl Engine {
     }
 
     fn history_line(&mut self, entry: &HistoryEntry) -> Result<MessageLine, StoreError> {
-        let name = self.name_of(&entry.contact)?;
-        Ok(super::render::history_line(entry, name))
+        let name = self.core.name_of(&entry.contact)?;
+        Ok(crate::render::history_line(entry, name))
     }
 
     fn me(&self) -> IdentityKey {
-        self.keyring.identity.public()
+        self.core.keyring.identity.public()
     }
-}
-
-fn note_error(error: NoteError) -> QueryError {
-    let kind = match error {
-        NoteError::Name => ErrorKind::BadName,
-        NoteError::TooLong { .. } => ErrorKind::TextTooLong,
-        _ => ErrorKind::NoteFailed,
-    };
-    QueryError::Refused(RequestError::new(kind, error.to_string()))
 }
 
 fn not_a_contact() -> QueryError {

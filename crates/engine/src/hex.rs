@@ -3,7 +3,7 @@
 use data_encoding::HEXLOWER_PERMISSIVE;
 
 /// `N` bytes from `2 · N` hexadecimal digits in any case.
-pub(super) fn decode<const N: usize>(digits: &str) -> Option<[u8; N]> {
+pub(crate) fn decode<const N: usize>(digits: &str) -> Option<[u8; N]> {
     HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).ok()?.try_into().ok()
 }
 

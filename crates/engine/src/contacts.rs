@@ -1,41 +1,41 @@
 //! The contacts as the store has them, kept because everything shown names them.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use tortalk_mesh::Contact;
 use tortalk_model::IdentityKey;
 
 /// Contacts, found by who they are and by what they are called.
 #[derive(Default)]
-pub(super) struct Contacts {
+pub(crate) struct Contacts {
     /// In the order in which they were added.
     all: Vec<Contact>,
-    places: HashMap<IdentityKey, usize>,
+    places: BTreeMap<IdentityKey, usize>,
     /// By their names as these are compared ([`tortalk_alike::name`]).
-    called: HashMap<String, Vec<IdentityKey>>,
+    called: BTreeMap<String, Vec<IdentityKey>>,
 }
 
 impl Contacts {
-    pub(super) fn of(all: Vec<Contact>) -> Self {
+    pub(crate) fn of(all: Vec<Contact>) -> Self {
         let mut contacts = Self::default();
         all.into_iter().for_each(|contact| contacts.put(contact));
         contacts
     }
 
-    pub(super) fn all(&self) -> &[Contact] {
+    pub(crate) fn all(&self) -> &[Contact] {
         &self.all
     }
 
-    pub(super) fn get(&self, identity: &IdentityKey) -> Option<&Contact> {
+    pub(crate) fn get(&self, identity: &IdentityKey) -> Option<&Contact> {
         self.all.get(*self.places.get(identity)?)
     }
 
     /// Those who are called so, in the form in which names are compared.
-    pub(super) fn called(&self, alike: &str) -> &[IdentityKey] {
+    pub(crate) fn called(&self, alike: &str) -> &[IdentityKey] {
         self.called.get(alike).map_or(&[], Vec::as_slice)
     }
 
-    pub(super) fn put(&mut self, contact: Contact) {
+    pub(crate) fn put(&mut self, contact: Contact) {
         let (identity, name) = (contact.identity, contact.name.clone());
         let place = self.places.get(&identity).copied();
         let before = match place.and_then(|place| self.all.get_mut(place)) {
@@ -53,7 +53,7 @@ impl Contacts {
         self.called.entry(tortalk_alike::name(&name)).or_default().push(identity);
     }
 
-    pub(super) fn remove(&mut self, identity: &IdentityKey) {
+    pub(crate) fn remove(&mut self, identity: &IdentityKey) {
         let Some(place) = self.places.remove(identity) else { return };
         let gone = self.all.remove(place);
         self.forget_name(identity, &gone.name);

@@ -3,7 +3,6 @@
 use std::path::Path;
 use std::sync::Weak;
 
-use tokio::sync::{Semaphore, mpsc::UnboundedReceiver};
 use tortalk_keys::card::{Card, CardDraft, Items, MailboxKind, MailboxSigner, SealingKeyEntry};
 use tortalk_keys::recovery::{Code, Heir, Statement, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
@@ -14,7 +13,7 @@ use tortalk_model::limits::{
 use tortalk_model::{ChainId, KeyId, MonoMillis, Nonce, Now};
 use tortalk_seal::{Body, Draft, Recipient, SealingPublic, SignedMessage, seal};
 use tortalk_testkit::secret_search::search;
-use tortalk_wire::{AckResult, CardBytes, EnvelopeBytes, Msg, RefusalReason, StampBytes};
+use tortalk_wire::{AckResult, CardBytes, EnvelopeBytes, Frame, Msg, RefusalReason, StampBytes};
 
 use super::*;
 
@@ -26,7 +25,7 @@ fn envelope(from: u8, to: &Keyring, key: &SealingPublic, text: &str) -> Envelope
         audience: to.identity.public(),
         device_id: DeviceId::from_bytes([2; 8]),
         nonce: Nonce::from_bytes(OsEntropy.bytes()),
-        sent_at: UnixMillis(unix_now()),
+        sent_at: START,
         chain_id: ChainId::from_bytes([3; 8]),
         counter: 1,
         body: Body::Text(text.to_owned()),
@@ -34,19 +33,19 @@ fn envelope(from: u8, to: &Keyring, key: &SealingPublic, text: &str) -> Envelope
     let secret = IdentitySecret::from_seed([from; 32]);
     let message = SignedMessage::sign(&secret, draft).unwrap();
     let recipient = Recipient { mailbox: to.contact_mailbox.public(), key };
-    let expires_at = UnixMillis(unix_now()).saturating_add(DAY).ceil_to_hour();
+    let expires_at = START.saturating_add(DAY).ceil_to_hour();
     let sealed = seal(&message, &recipient, expires_at, &mut OsEntropy).unwrap();
     EnvelopeBytes::from(&sealed.envelope)
 }
 
 /// What a link was to send; it was not to end.
-fn sent(orders: &mut UnboundedReceiver<LinkOrder>) -> Vec<Frame> {
+fn sent(orders: &mpsc::Receiver<LinkAction>) -> Vec<Frame> {
     let orders = std::iter::from_fn(|| orders.try_recv().ok());
     let frames = orders.map(|order| match order {
-        LinkOrder::Send(frames) => frames,
+        LinkAction::Send(_, frame) => frame,
         other => panic!("the link stays: {other:?}"),
     });
-    frames.flatten().collect()
+    frames.collect()
 }
 
 impl Bench {
@@ -54,18 +53,13 @@ impl Bench {
     fn hand_over(
         &mut self,
         link: u64,
-        orders: &mut UnboundedReceiver<LinkOrder>,
+        orders: &mpsc::Receiver<LinkAction>,
         envelope: EnvelopeBytes,
     ) -> AckResult {
         while orders.try_recv().is_ok() {}
         let msg = Msg { ttl: 0, stamp: StampBytes::default(), envelope };
-        let room = Arc::new(Semaphore::new(1)).try_acquire_owned().unwrap();
-        let frames = EngineInput::Frames {
-            link: LinkId(link),
-            frames: vec![Frame::Msg(msg)],
-            weight: 1,
-            _room: room,
-        };
+        let frames =
+            EngineInput::Frames { link: LinkId(link), frames: vec![Frame::Msg(msg)], weight: 1 };
         self.engine.batch(Some(frames)).unwrap();
         let mut frames = sent(orders).into_iter();
         let ack = frames.find_map(|frame| match frame {
@@ -78,7 +72,7 @@ impl Bench {
     /// The person of this seed shows an intro card with these items.
     fn shows(&mut self, link: u64, seed: u8, items: &Items) {
         let device_id = DeviceId::from_bytes([2; 8]);
-        let wall = unix_now();
+        let wall = START.0;
         let key = SealingKeyEntry {
             device_id,
             not_before: UnixMillis(wall - 1000),
@@ -98,12 +92,10 @@ impl Bench {
         let mailbox = MailboxSigner { kind: MailboxKind::Intro, device_id, secret: &secret };
         let card = Card::sign(draft, &IdentitySecret::from_seed([seed; 32]), &[mailbox]).unwrap();
         let card = CardBytes::try_from(card.as_bytes()).unwrap();
-        let room = Arc::new(Semaphore::new(1)).try_acquire_owned().unwrap();
         let frames = EngineInput::Frames {
             link: LinkId(link),
             frames: vec![Frame::Card(tortalk_wire::Card { card })],
             weight: 1,
-            _room: room,
         };
         self.engine.batch(Some(frames)).unwrap();
     }
@@ -111,7 +103,7 @@ impl Bench {
     /// Lets the running time go by that the oldest key's seed has left, but for a
     /// millisecond.
     fn run_out_the_time(&mut self) {
-        let wall = UnixMillis(unix_now());
+        let wall = START;
         let until = SEALING_SEED_DUE - Duration::from_millis(1);
         self.look(Now { wall, mono: MonoMillis(0) });
         let mut ran = Duration::ZERO;
@@ -123,13 +115,13 @@ impl Bench {
     }
 
     fn look(&mut self, now: Now) {
-        let erased = self.engine.profile.erase_if_due(now, &mut OsEntropy);
+        let erased = self.engine.driver.profile.erase_if_due(now, &mut OsEntropy);
         assert!(erased.is_nothing() && erased.trouble.is_none(), "{erased:?}");
     }
 
     /// The engine looks at its keys as it does each minute.
     fn minute(&mut self) {
-        self.engine.key_looks.next = self.engine.around.clock.mono();
+        self.engine.key_looks.next = self.engine.driver.now.mono;
         self.engine.look_after_keys().unwrap();
     }
 }
@@ -148,9 +140,9 @@ fn sealed_form(dir: &Path, key_id: KeyId) -> Vec<u8> {
 #[test]
 fn an_erased_seed_is_nowhere_in_the_profile_and_what_was_sealed_to_it_stays_closed() {
     let due_since = SEALING_KEY_LIFE + SEALING_SEED_KEPT + DAY;
-    let mut bench = Bench::made_at(UnixMillis(unix_now()).saturating_sub(due_since));
-    let dir = bench.engine.around.about.dir.clone();
-    let keyring = Arc::clone(&bench.engine.keyring);
+    let mut bench = Bench::made_at(START.saturating_sub(due_since));
+    let dir = bench.engine.driver.profile.dir().to_owned();
+    let keyring = Arc::clone(&bench.engine.core.keyring);
     assert_eq!(keyring.sealing.len(), 4, "the old key is kept, new ones were made");
     let old = &keyring.sealing[0];
     let (seed, key_id) = (*old.secret.seed(), old.secret.key_id());
@@ -158,11 +150,11 @@ fn an_erased_seed_is_nowhere_in_the_profile_and_what_was_sealed_to_it_stays_clos
 
     // Work, before and after the seed is gone, so that everything is written.
     let peer = bench.add(7);
-    let mut orders = bench.link_up(1, peer);
+    let orders = bench.link_up(1, peer);
     let [early, late] =
         ["early", "late"].map(|text| envelope(7, &keyring, old.secret.public(), text));
     let newer = envelope(7, &keyring, keyring.sealing[1].secret.public(), "newer");
-    assert_eq!(bench.hand_over(1, &mut orders, early), AckResult::Stored);
+    assert_eq!(bench.hand_over(1, &orders, early), AckResult::Stored);
     for number in 0..20 {
         bench.ask(send(&format!("message {number}"))).unwrap();
     }
@@ -175,10 +167,10 @@ fn an_erased_seed_is_nowhere_in_the_profile_and_what_was_sealed_to_it_stays_clos
     drop(keyring);
     bench.minute();
     assert!(before.upgrade().is_none(), "the machine works with another keyring");
-    assert!(!key_ids(&bench.engine.keyring).contains(&key_id));
-    let answer = bench.hand_over(1, &mut orders, late);
+    assert!(!key_ids(&bench.engine.core.keyring).contains(&key_id));
+    let answer = bench.hand_over(1, &orders, late);
     assert_eq!(answer, AckResult::Refused(RefusalReason::UnknownKey), "on the same link");
-    assert_eq!(bench.hand_over(1, &mut orders, newer), AckResult::Stored);
+    assert_eq!(bench.hand_over(1, &orders, newer), AckResult::Stored);
     for number in 0..20 {
         bench.ask(send(&format!("another {number}"))).unwrap();
     }
@@ -190,20 +182,20 @@ fn an_erased_seed_is_nowhere_in_the_profile_and_what_was_sealed_to_it_stays_clos
 // req: SEA-38
 #[test]
 fn a_new_key_closes_no_link_and_is_shown_on_it() {
-    let made = UnixMillis(unix_now()).saturating_sub(SEALING_KEY_ROTATION).saturating_add(DAY);
+    let made = START.saturating_sub(SEALING_KEY_ROTATION).saturating_add(DAY);
     let mut bench = Bench::made_at(made);
     let peer = bench.add(7);
-    let mut orders = bench.link_up(1, peer);
+    let orders = bench.link_up(1, peer);
     while orders.try_recv().is_ok() {}
     bench.told();
     bench.minute();
     assert!(orders.try_recv().is_err(), "nothing is due");
 
-    let tomorrow = UnixMillis(unix_now()).saturating_add(DAY);
-    bench.engine.profile.rotate_if_due(tomorrow, &mut OsEntropy).unwrap();
+    let tomorrow = START.saturating_add(DAY);
+    bench.engine.driver.profile.rotate_if_due(tomorrow, &mut OsEntropy).unwrap();
     bench.engine.change_keyring().unwrap();
-    let newest = *key_ids(&bench.engine.keyring).last().unwrap();
-    let shown = sent(&mut orders).into_iter().map(|frame| match frame {
+    let newest = *key_ids(&bench.engine.core.keyring).last().unwrap();
+    let shown = sent(&orders).into_iter().map(|frame| match frame {
         Frame::Card(card) => {
             let card = Card::parse(card.card.as_slice()).unwrap();
             tortalk_model::envelope::key_id(&card.sealing_keys()[0].public[..])
@@ -220,13 +212,13 @@ fn a_machine_that_is_built_anew_has_the_keys_that_changed_meanwhile() {
     bench.add(7);
     let Some(disk) = failing(Fault::Full) else { return };
     bench.ask(send("x")).unwrap_err();
-    bench.engine.profile.renew_contact_secrets(UnixMillis(unix_now()), &mut OsEntropy).unwrap();
+    bench.engine.driver.profile.renew_contact_secrets(START, &mut OsEntropy).unwrap();
     bench.engine.change_keyring().unwrap();
     drop(disk);
     bench.wait_out_the_pause();
     bench.engine.batch(None).unwrap();
-    let card = bench.engine.mesh.own_contact_card().expect("a card");
-    assert_eq!(card.contact_mailbox(), Some(bench.engine.keyring.contact_mailbox.public()));
+    let card = bench.engine.core.mesh.own_contact_card().expect("a card");
+    assert_eq!(card.contact_mailbox(), Some(bench.engine.core.keyring.contact_mailbox.public()));
 }
 
 /// Whoever has a contact's stolen key knows the secrets for contacts.
@@ -234,7 +226,7 @@ fn a_machine_that_is_built_anew_has_the_keys_that_changed_meanwhile() {
 #[test]
 fn contacts_get_other_secrets_when_one_of_them_has_another_identity() {
     let mut bench = Bench::new();
-    let mailbox = |bench: &Bench| bench.engine.keyring.contact_mailbox.public();
+    let mailbox = |bench: &Bench| bench.engine.core.keyring.contact_mailbox.public();
     let paper = |of: u8| Code::from_bytes([of; 16]).secret();
     for (contact, heir) in [(7, 17), (8, 18)] {
         let before = bench.add(contact);

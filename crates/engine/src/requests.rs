@@ -3,50 +3,47 @@
 use std::sync::Arc;
 
 use data_encoding::BASE64;
+use tortalk_api::protocol::{
+    ContactLine, ErrorKind, Queued, Request, RequestError, Response, Visible,
+};
 use tortalk_mesh::{
     Command, CommandError, Input, Outcome, Read as _, RequestId, Standing, Visibility,
 };
 use tortalk_model::{IdentityKey, MessageId};
-use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 
-use super::questions::{Asker, is_question};
-use super::settings::not_kept;
-use super::who::{self, WhoError};
-use super::{Answering, Batch, Engine, hex};
-use crate::control::protocol::{
-    ContactLine, ErrorKind, Queued, Request, RequestError, Response, Visible,
-};
-use crate::entropy::OsEntropy;
+use crate::query_queue::{Asker, is_question};
+use crate::resolve::{self, WhoError};
+use crate::{Batch, Driver, Engine, hex};
 
 /// What is left to do when a command has succeeded and is durable.
 #[derive(Debug)]
-pub(super) enum Then {
+pub(crate) enum PostCommit<C> {
     Answer,
     /// The own name is another one from now on.
     Named(String),
     /// Others may see this node from now on.
     Visible(Visibility),
     /// This is still to be written into the settings; what they say then.
-    Changed(Box<(Change, Settings)>),
+    Changed(C),
 }
 
 /// A command, and what belongs to it.
-struct Planned {
+struct Planned<C> {
     command: Command,
-    then: Then,
+    then: PostCommit<C>,
     /// The machine is to have the profile's new secrets directly after it.
     rekeyed: bool,
 }
 
-impl From<(Command, Then)> for Planned {
-    fn from((command, then): (Command, Then)) -> Self {
+impl<C> From<(Command, PostCommit<C>)> for Planned<C> {
+    fn from((command, then): (Command, PostCommit<C>)) -> Self {
         Self { command, then, rekeyed: false }
     }
 }
 
 /// Why a request does not become a command.
-pub(super) enum PlanError {
+pub(crate) enum PlanError {
     Refused(RequestError),
     Store(StoreError),
 }
@@ -70,36 +67,36 @@ impl From<WhoError> for PlanError {
     }
 }
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// Takes a request into the batch.
-    pub(super) fn request(
+    pub(crate) fn request(
         &mut self,
-        batch: &mut Batch,
+        batch: &mut Batch<D>,
         asker: Asker,
         request: Request,
-        answering: Answering,
+        responder: D::Responder,
     ) -> Result<(), StoreError> {
         if is_question(&request) {
-            self.questions.add(asker, (request, answering));
+            self.questions.add(asker, (request, responder));
             return Ok(());
         }
         match self.plan(&request) {
-            Ok(None) => batch.errands.push((request, answering)),
+            Ok(None) => batch.deferred.push((request, responder)),
             Ok(Some(Planned { command, then, rekeyed })) => {
                 self.last_request += 1;
                 let id = RequestId(self.last_request);
                 // Its answer is in the batch before anything can fail.
-                batch.commands.insert(id, (then, answering));
+                batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
                 self.step(batch, Input::Command(id, command))?;
                 if rekeyed {
-                    let keyring = Arc::clone(&self.keyring);
+                    let keyring = Arc::clone(&self.core.keyring);
                     self.step(batch, Input::KeyringChanged(keyring))?;
                 }
             }
-            Err(PlanError::Refused(error)) => batch.refused.push((error, answering)),
+            Err(PlanError::Refused(error)) => batch.refused.push((error, responder)),
             Err(PlanError::Store(error)) => {
-                batch.errands.push((request, answering));
+                batch.deferred.push((request, responder));
                 return Err(error);
             }
         }
@@ -107,12 +104,12 @@ impl Engine {
     }
 
     /// The command that a request is, or `None` where the machine has no part in it.
-    fn plan(&mut self, request: &Request) -> Result<Option<Planned>, PlanError> {
+    fn plan(&mut self, request: &Request) -> Result<Option<Planned<D::SettingsChange>>, PlanError> {
         let command = match request {
             Request::Add { address, name, text } => Command::AddContact {
                 identity: self.whom(address)?.map_err(WhoError::of_address)?,
                 name: name.clone(),
-                invite: who::full_invite(address),
+                invite: resolve::full_invite(address),
                 text: text.clone(),
             },
             Request::Accept { who, name } => {
@@ -144,11 +141,13 @@ impl Engine {
             Request::SetName { name } => {
                 let name = name.trim().to_owned();
                 let command = Command::SetOwnName { name: name.clone() };
-                return Ok(Some((command, Then::Named(name)).into()));
+                return Ok(Some((command, PostCommit::Named(name)).into()));
             }
             Request::Visibility { value } => {
                 let value = visibility(*value);
-                return Ok(Some((Command::SetVisibility(value), Then::Visible(value)).into()));
+                return Ok(Some(
+                    (Command::SetVisibility(value), PostCommit::Visible(value)).into(),
+                ));
             }
             Request::Remove { who } => {
                 let identity = self.who(who)?;
@@ -156,11 +155,14 @@ impl Engine {
                 return self.plan_parting(identity, remove, "removed").map(Some);
             }
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
-                return Ok(self.plan_change(request)?.map(Into::into));
+                let planned = self.driver.plan_change(request).map_err(PlanError::Refused)?;
+                return Ok(
+                    planned.map(|(command, change)| (command, PostCommit::Changed(change)).into())
+                );
             }
             _ => return Ok(None),
         };
-        Ok(Some((command, Then::Answer).into()))
+        Ok(Some((command, PostCommit::Answer).into()))
     }
 
     /// Removing or blocking somebody who knows the secrets for contacts begins with new ones,
@@ -171,54 +173,55 @@ impl Engine {
         identity: IdentityKey,
         command: Command,
         parted: &str,
-    ) -> Result<Planned, PlanError> {
-        let standing = self.contact(&identity)?.map(|contact| contact.standing);
+    ) -> Result<Planned<D::SettingsChange>, PlanError> {
+        let standing = self.core.contact(&identity)?.map(|contact| contact.standing);
         // Who never was a contact knows nothing, nobody even less, and who was blocked knows
         // what is out of use.
         if standing != Some(Standing::Accepted) {
-            return Ok((command, Then::Answer).into());
+            return Ok((command, PostCommit::Answer).into());
         }
-        let now = self.around.clock.now().wall;
-        self.profile.renew_contact_secrets(now, &mut OsEntropy).map_err(|error| {
+        let now = self.driver.now().wall;
+        self.driver.keys().renew_contact_secrets(now, &mut *self.entropy).map_err(|error| {
             let message = format!("nobody is {parted}: {error}");
             PlanError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
-        self.keyring = Arc::new(self.profile.keyring(self.store.store_id()));
-        Ok(Planned { command, then: Then::Answer, rekeyed: true })
+        self.reload_keyring();
+        Ok(Planned { command, then: PostCommit::Answer, rekeyed: true })
     }
 
     /// Whom a text means.
-    pub(super) fn who(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
+    pub(crate) fn who(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
         Ok(self.whom(who)??)
     }
 
     fn whom(&mut self, who: &str) -> Result<Result<IdentityKey, WhoError>, StoreError> {
         let mut others: Vec<IdentityKey> =
-            self.nearby().into_iter().map(|person| person.identity).collect();
-        others.extend(self.store.requests()?.iter().map(|request| request.identity));
-        Ok(who::resolve(who, self.contacts()?, &others))
+            self.core.nearby().into_iter().map(|person| person.identity).collect();
+        others.extend(self.core.store.requests()?.iter().map(|request| request.identity));
+        Ok(resolve::resolve(who, self.core.contacts()?, &others))
     }
 
     /// What came of a command, as its answer. The command is committed: nothing that
     /// cannot be read now may make it look as if it were not.
-    pub(super) fn conclude(
+    pub(crate) fn conclude(
         &mut self,
-        then: Then,
+        then: PostCommit<D::SettingsChange>,
         outcome: Result<Outcome, CommandError>,
     ) -> Result<Response, RequestError> {
         let outcome = outcome.map_err(|error| command_error(&error))?;
         let kept = match then {
-            Then::Answer => Ok(()),
-            Then::Named(name) => {
-                self.config.name.clone_from(&name);
-                self.in_force.user.username = Some(name.clone());
-                self.keep_setting("user", "username", name)
+            PostCommit::Answer => Ok(()),
+            PostCommit::Named(name) => {
+                self.core.config.name.clone_from(&name);
+                self.driver.save_name(name)
             }
-            Then::Visible(visibility) => {
-                self.show_to(visibility);
-                self.keep_setting("network", "visibility", word(visibility).to_owned())
+            PostCommit::Visible(visibility) => {
+                self.core.config.visibility = visibility;
+                self.driver.save_visibility(visibility)
             }
-            Then::Changed(changed) => return self.conclude_change(*changed),
+            PostCommit::Changed(change) => {
+                return self.driver.conclude_change(&mut self.core, change);
+            }
         };
         kept?;
         Ok(match outcome {
@@ -233,9 +236,7 @@ impl Engine {
             }
         })
     }
-}
 
-impl Engine {
     /// A contact as they stand now, and the name that was wanted for them if somebody else
     /// has it.
     fn contact_answer(&mut self, identity: &IdentityKey, wanted_name: Option<String>) -> Response {
@@ -244,18 +245,10 @@ impl Engine {
             None => Response::Done {},
         }
     }
-
-    /// Writes a setting that holds already, so that it holds after the next
-    /// start too.
-    fn keep_setting(&self, section: &str, key: &str, value: String) -> Result<(), RequestError> {
-        let written =
-            tortalk_settings::set(&self.settings_file(), section, key, &Value::Text(value));
-        written.map(drop).map_err(|error| not_kept(&error))
-    }
 }
 
 /// The id of a message as it is written.
-pub(super) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
+pub(crate) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
     let no_such = || {
         let message = "there is no such message: an id has 64 hexadecimal digits, as `history` \
                        shows it";
@@ -280,20 +273,11 @@ const fn visibility(value: Visible) -> Visibility {
     }
 }
 
-pub(super) const fn visible(value: Visibility) -> Visible {
+pub(crate) const fn visible(value: Visibility) -> Visible {
     match value {
         Visibility::Everyone => Visible::Everyone,
         Visibility::Contacts => Visible::Contacts,
         Visibility::Nobody => Visible::Nobody,
-    }
-}
-
-/// The word for it in the settings.
-const fn word(value: Visibility) -> &'static str {
-    match value {
-        Visibility::Everyone => "everyone",
-        Visibility::Contacts => "contacts",
-        Visibility::Nobody => "nobody",
     }
 }
 

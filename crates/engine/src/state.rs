@@ -10,7 +10,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(60);
 
 /// What the engine may ask of its machine now.
 #[derive(Debug)]
-pub(super) struct State {
+pub(crate) struct State {
     machine: Machine,
     /// The store's last fault, as long as it has taken nothing since.
     fault: Option<Fault>,
@@ -37,55 +37,55 @@ struct Fault {
 
 impl State {
     /// With a machine that was just built.
-    pub(super) const fn begin() -> Self {
+    pub(crate) const fn begin() -> Self {
         Self { machine: Machine::Fresh, fault: None }
     }
 
     /// Whether nothing is tried unasked, because the store has just failed.
-    pub(super) fn is_broken(&self, now: MonoMillis) -> bool {
+    pub(crate) fn is_broken(&self, now: MonoMillis) -> bool {
         self.fault.as_ref().is_some_and(|fault| now < fault.until)
     }
 
     /// What is wrong with the store, as far as is known.
-    pub(super) fn fault(&self) -> Option<&str> {
+    pub(crate) fn fault(&self) -> Option<&str> {
         self.fault.as_ref().map(|fault| fault.line.as_str())
     }
 
     /// When the engine is to try again; `None` while the machine says when it is due.
-    pub(super) fn next_try(&self, now: MonoMillis) -> Option<MonoMillis> {
+    pub(crate) fn next_try(&self, now: MonoMillis) -> Option<MonoMillis> {
         match &self.fault {
             Some(fault) if self.is_broken(now) => Some(fault.until),
             _ => (self.machine != Machine::Running).then_some(now),
         }
     }
 
-    pub(super) fn is_stale(&self) -> bool {
+    pub(crate) fn is_stale(&self) -> bool {
         self.machine == Machine::Stale
     }
 
-    pub(super) fn is_fresh(&self) -> bool {
+    pub(crate) fn is_fresh(&self) -> bool {
         self.machine == Machine::Fresh
     }
 
     /// What the machine knows does not count any more.
-    pub(super) const fn lose_machine(&mut self) {
+    pub(crate) const fn lose_machine(&mut self) {
         self.machine = Machine::Stale;
     }
 
     /// There is a machine that knows what the store knows.
-    pub(super) const fn built(&mut self) {
+    pub(crate) const fn built(&mut self) {
         self.machine = Machine::Fresh;
     }
 
     /// The first batch of a machine is committed.
-    pub(super) fn settled(&mut self) {
+    pub(crate) fn settled(&mut self) {
         if self.is_fresh() {
             self.machine = Machine::Running;
         }
     }
 
     /// The store did not take what it was given. Whether that is news.
-    pub(super) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
+    pub(crate) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
         let before = self.fault.take();
         let is_news = before.as_ref().is_none_or(|before| before.line != line);
         let pause = before.map_or(PAUSE_MIN, |before| (before.pause * 2).min(PAUSE_MAX));
@@ -94,7 +94,7 @@ impl State {
     }
 
     /// The store has taken something. Whether that is news.
-    pub(super) fn store_works(&mut self) -> bool {
+    pub(crate) fn store_works(&mut self) -> bool {
         self.fault.take().is_some()
     }
 }

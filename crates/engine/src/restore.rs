@@ -3,15 +3,14 @@
 
 use std::sync::Arc;
 
+use tortalk_api::protocol::Elsewhere;
 use tortalk_mesh::Input;
 use tortalk_store::{Store, StoreError};
 
-use super::{Batch, Engine};
-use crate::control::protocol::Elsewhere;
-use crate::profile::Profile;
+use crate::{Batch, Driver, Engine};
 
 /// How another copy has shown itself, for whoever listens.
-pub(super) const fn shown(how: tortalk_mesh::Elsewhere) -> Elsewhere {
+pub(crate) const fn shown(how: tortalk_mesh::Elsewhere) -> Elsewhere {
     match how {
         tortalk_mesh::Elsewhere::Link => Elsewhere::Link,
         tortalk_mesh::Elsewhere::Relay => Elsewhere::Relay,
@@ -21,7 +20,7 @@ pub(super) const fn shown(how: tortalk_mesh::Elsewhere) -> Elsewhere {
 
 /// How far the engine is with what there is to do because the profile is a copy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Copied {
+pub(crate) enum Copied {
     /// Nothing says that it is one.
     No,
     /// It is, and its store has the id of the other one still.
@@ -35,21 +34,21 @@ pub(super) enum Copied {
 
 impl Copied {
     /// Looks whether the profile lies where it did.
-    pub(super) fn look(store: &Store, profile: &Profile) -> Result<Self, StoreError> {
-        Ok(match (store.place()?, profile.place()) {
+    pub(crate) fn look(store: &Store, location: Option<Vec<u8>>) -> Result<Self, StoreError> {
+        Ok(match (store.place()?, location) {
             (Some(known), Some(place)) if known != place => Self::Found,
             _ => Self::No,
         })
     }
 }
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// Gives the store of a copy an id of its own, in a transaction before all others.
-    pub(super) fn renew_store(&mut self, batch: &Batch) -> Result<(), StoreError> {
+    pub(crate) fn renew_store(&mut self, batch: &Batch<D>) -> Result<(), StoreError> {
         if self.copied == Copied::Found && !batch.open {
             tracing::info!("this profile was put back or copied: contacts are asked for the rest");
-            self.store.renew_id()?;
-            self.keyring = Arc::new(self.profile.keyring(self.store.store_id()));
+            self.core.store.renew_id()?;
+            self.reload_keyring();
             self.copied = Copied::Renewed;
         }
         Ok(())
@@ -57,25 +56,25 @@ impl Engine {
 
     /// Has the machine do what a copy does, and notes where the profile lies, in one
     /// transaction: a start after a crash does both again, and a later one neither.
-    pub(super) fn settle_in(&mut self, batch: &mut Batch) -> Result<(), StoreError> {
+    pub(crate) fn settle_in(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if self.copied == Copied::Renewed {
-            self.step(batch, Input::Copied(Arc::clone(&self.keyring)))?;
+            self.step(batch, Input::Copied(Arc::clone(&self.core.keyring)))?;
         }
-        let Some(place) = self.profile.place().filter(|_| self.copied != Copied::Found) else {
+        let Some(place) = self.driver.location().filter(|_| self.copied != Copied::Found) else {
             return Ok(());
         };
-        if self.store.place()?.as_ref() != Some(&place) {
+        if self.core.store.place()?.as_ref() != Some(&place) {
             if !batch.open {
-                self.store.begin()?;
+                self.core.store.begin()?;
                 batch.open = true;
             }
-            self.store.put_place(&place)?;
+            self.core.store.put_place(&place)?;
         }
         Ok(())
     }
 
     /// What the machine was told of the copy is durable.
-    pub(super) fn has_settled_in(&mut self) {
+    pub(crate) fn has_settled_in(&mut self) {
         if self.copied == Copied::Renewed {
             self.copied = Copied::Done;
         }
@@ -83,8 +82,8 @@ impl Engine {
 
     /// Others may know more of this profile than it does itself: then it is an older
     /// copy, however it came here.
-    pub(super) fn look_after_copies(&mut self) -> Result<(), StoreError> {
-        if self.copied != Copied::No || !self.mesh.is_older_copy() || self.is_broken() {
+    pub(crate) fn look_after_copies(&mut self) -> Result<(), StoreError> {
+        if self.copied != Copied::No || !self.core.mesh.is_older_copy() || self.is_broken() {
             return Ok(());
         }
         self.copied = Copied::Found;

@@ -2,35 +2,41 @@
 //! between them everything else goes on. Whoever asks much waits for it alone.
 
 use std::collections::VecDeque;
-use std::time::{Duration, Instant};
 
+use tortalk_api::protocol::Request;
 use tortalk_store::StoreError;
 
-use super::{Answering, Engine};
-use crate::control::protocol::Request;
-
-/// Questions are answered for so long before it is looked what else is there.
-pub(super) const FOR: Duration = Duration::from_millis(10);
-/// The same when the node ends.
-pub(super) const AT_THE_END_FOR: Duration = Duration::from_millis(500);
+use crate::{Driver, Engine, Responder as _};
 
 /// Somebody whose questions are answered in their order: one connection, or one part of
 /// this program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Asker(pub(crate) u64);
+pub struct Asker(u64);
+
+impl Asker {
+    /// The client with this number, which the driver chooses.
+    pub const fn new(id: u64) -> Self {
+        Self(id)
+    }
+}
 
 /// Questions that wait. Each asker bounds how many there are of its own.
-#[derive(Default)]
-pub(super) struct Questions(VecDeque<(Asker, VecDeque<Question>)>);
+pub(crate) struct Questions<R>(VecDeque<(Asker, VecDeque<Question<R>>)>);
 
-pub(super) type Question = (Request, Answering);
+pub(crate) type Question<R> = (Request, R);
 
-impl Questions {
-    pub(super) fn is_empty(&self) -> bool {
+impl<R> Default for Questions<R> {
+    fn default() -> Self {
+        Self(VecDeque::new())
+    }
+}
+
+impl<R> Questions<R> {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(super) fn add(&mut self, asker: Asker, question: Question) {
+    pub(crate) fn add(&mut self, asker: Asker, question: Question<R>) {
         match self.0.iter_mut().find(|(known, _)| *known == asker) {
             Some((_, theirs)) => theirs.push_back(question),
             None => self.0.push_back((asker, VecDeque::from([question]))),
@@ -38,7 +44,7 @@ impl Questions {
     }
 
     /// The next one of whoever's turn it is.
-    fn take(&mut self) -> Option<(Asker, Question)> {
+    fn take(&mut self) -> Option<(Asker, Question<R>)> {
         let (asker, mut theirs) = self.0.pop_front()?;
         let question = theirs.pop_front()?;
         if !theirs.is_empty() {
@@ -48,33 +54,34 @@ impl Questions {
     }
 }
 
-impl Engine {
-    /// Answers questions for this long, at least one.
+impl<D: Driver> Engine<D> {
+    /// True if [`Self::answer_next_query`] has work.
+    pub fn has_queries(&self) -> bool {
+        !self.questions.is_empty()
+    }
+
+    /// Answers one queued query, taking the clients in turn.
     ///
     /// # Errors
-    /// When the store is found to be beyond use. Whoever asked is told that.
-    pub(super) fn answer(&mut self, time: Duration) -> Result<(), StoreError> {
-        let began = Instant::now();
-        while let Some((asker, (request, answering))) = self.questions.take() {
+    /// If the store is damaged. The client gets the error too.
+    pub fn answer_next_query(&mut self) -> Result<(), StoreError> {
+        while let Some((asker, (request, responder))) = self.questions.take() {
             // Who has gone away wants no answer, and they may have asked much.
-            if answering.is_closed() {
+            if responder.is_closed() {
                 continue;
             }
             if self.waits_for_texts(&request) {
-                self.searches.push((asker, (request, answering)));
+                self.searches.push((asker, (request, responder)));
                 continue;
             }
-            self.reply(&request, answering)?;
-            if began.elapsed() >= time {
-                break;
-            }
+            return self.reply(&request, responder);
         }
         Ok(())
     }
 }
 
 /// Whether a request only asks. All others are carried out in their order.
-pub(super) const fn is_question(request: &Request) -> bool {
+pub(crate) const fn is_question(request: &Request) -> bool {
     matches!(
         request,
         Request::Status

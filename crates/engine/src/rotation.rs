@@ -1,16 +1,16 @@
 //! Keys that change while a node runs.
 
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use tortalk_mesh::Input;
+use tortalk_model::entropy::Entropy;
 use tortalk_model::{MonoMillis, Now};
+use tortalk_profile::sealing::Rotation;
+use tortalk_profile::{FileError, KeySet};
 use tortalk_store::StoreError;
 
-use super::{Engine, EngineInput};
-use crate::entropy::OsEntropy;
-use crate::profile::sealing::Rotation;
-use crate::profile::{FileError, Profile};
+use crate::{Driver, Engine, EngineInput};
 
 /// How often the clock is looked at. A key is due each week, but what is erased
 /// depends on what the clock said all the time.
@@ -21,12 +21,12 @@ const COMPLAIN_EVERY: Duration = Duration::from_secs(3600);
 const RENEW_AGAIN_AFTER: Duration = Duration::from_secs(24 * 3600);
 
 /// When the keys are looked at again.
-pub(super) struct KeyLooks {
-    pub(super) next: MonoMillis,
+pub(crate) struct KeyLooks {
+    pub(crate) next: MonoMillis,
     /// Somebody who is no contact knows the secrets for contacts.
     known_to_others: bool,
     renew_from: MonoMillis,
-    quiet_until: Instant,
+    quiet_until: MonoMillis,
     /// The profile has keys that the machine does not know of.
     has_new: bool,
 }
@@ -40,76 +40,76 @@ enum Keys {
 
 impl KeyLooks {
     /// Looks for the first time, before there is a machine.
-    pub(super) fn begin(profile: &mut Profile, now: Now) -> Self {
+    pub(crate) fn begin(profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Self {
         let mut looks = Self {
             next: now.mono,
             known_to_others: false,
             renew_from: now.mono,
-            quiet_until: Instant::now(),
+            quiet_until: now.mono,
             has_new: false,
         };
-        looks.look(profile, now);
+        looks.look(profile, now, entropy);
         looks
     }
 
     /// The profile has other keys: the machine is to know them as soon as that may be.
-    pub(super) const fn renewed(&mut self) {
+    pub(crate) const fn renewed(&mut self) {
         (self.next, self.has_new) = (MonoMillis(0), true);
     }
 
     /// Somebody who is no contact knows the secrets for contacts: there are to be other ones.
-    pub(super) const fn known_to_others(&mut self) {
+    pub(crate) const fn known_to_others(&mut self) {
         (self.next, self.known_to_others) = (MonoMillis(0), true);
     }
 
     /// Makes a new sealing key where one is due, and erases what is. Where the
     /// disk does not do it, everything goes on as it was.
-    fn look(&mut self, profile: &mut Profile, now: Now) -> Keys {
+    fn look(&mut self, profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Keys {
         self.next = now.mono + LOOK_EVERY;
         // A new key first: there is one when the last is erased.
-        let rotated = profile.rotate_if_due(now.wall, &mut OsEntropy);
-        let erased = profile.erase_if_due(now, &mut OsEntropy);
+        let rotated = profile.rotate_if_due(now.wall, entropy);
+        let erased = profile.erase_if_due(now, entropy);
         for key_id in &erased.keys {
             tracing::info!("sealing key {key_id} is erased");
         }
         let nothing_erased = erased.is_nothing();
         if let Some(error) = erased.trouble {
-            self.complain("old keys are not erased yet", &error);
+            self.complain("old keys are not erased yet", &error, now);
         }
         match rotated {
             Ok(Rotation::NotDue) if nothing_erased => Keys::Same,
             Ok(_) => Keys::Changed,
             Err(error) => {
-                self.complain("the new sealing key was not made", &error);
+                self.complain("the new sealing key was not made", &error, now);
                 if nothing_erased { Keys::Same } else { Keys::Changed }
             }
         }
     }
 
-    fn complain(&mut self, what: &str, error: &FileError) {
-        if Instant::now() >= self.quiet_until {
-            self.quiet_until = Instant::now() + COMPLAIN_EVERY;
+    fn complain(&mut self, what: &str, error: &FileError, now: Now) {
+        if now.mono >= self.quiet_until {
+            self.quiet_until = now.mono + COMPLAIN_EVERY;
             tracing::error!("{what}: {error}");
         }
     }
 }
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// Looks at the keys when it is time to.
-    pub(super) fn look_after_keys(&mut self) -> Result<(), StoreError> {
-        if self.around.clock.mono() < self.key_looks.next {
+    pub(crate) fn look_after_keys(&mut self) -> Result<(), StoreError> {
+        if self.driver.now().mono < self.key_looks.next {
             return Ok(());
         }
-        let now = self.around.clock.now();
+        let now = self.driver.now();
         let has_new = core::mem::take(&mut self.key_looks.has_new);
-        let mut keys = self.key_looks.look(&mut self.profile, now);
+        let mut keys = self.key_looks.look(self.driver.keys(), now, &mut *self.entropy);
         if has_new {
             keys = Keys::Changed;
         }
         // req: REQ-46
         let is_stolen = self.key_looks.known_to_others && now.mono >= self.key_looks.renew_from;
-        if is_stolen || self.mesh.is_known_to_former_relay() {
-            match self.profile.renew_contact_secrets(now.wall, &mut OsEntropy) {
+        if is_stolen || self.core.mesh.is_known_to_former_relay() {
+            match self.driver.keys().renew_contact_secrets(now.wall, &mut *self.entropy) {
                 Ok(()) => {
                     keys = Keys::Changed;
                     self.key_looks.known_to_others = false;
@@ -117,9 +117,11 @@ impl Engine {
                         self.key_looks.renew_from = now.mono + RENEW_AGAIN_AFTER;
                     }
                 }
-                Err(error) => self
-                    .key_looks
-                    .complain("others than your contacts know the mailbox for contacts", &error),
+                Err(error) => self.key_looks.complain(
+                    "others than your contacts know the mailbox for contacts",
+                    &error,
+                    now,
+                ),
             }
         }
         match keys {
@@ -133,16 +135,16 @@ impl Engine {
     ///
     /// A machine that is to be built anew, because the store failed, gets them
     /// then.
-    pub(super) fn change_keyring(&mut self) -> Result<(), StoreError> {
-        self.keyring = Arc::new(self.profile.keyring(self.store.store_id()));
-        let changed = Input::KeyringChanged(Arc::clone(&self.keyring));
+    pub(crate) fn change_keyring(&mut self) -> Result<(), StoreError> {
+        self.reload_keyring();
+        let changed = Input::KeyringChanged(Arc::clone(&self.core.keyring));
         self.batch(Some(EngineInput::Mesh(changed)))
     }
 
     /// Writes down what the next start goes on from.
-    pub(super) fn leave_keys(&mut self) {
-        let now = self.around.clock.now();
-        if let Err(error) = self.profile.note_running_time(now, &mut OsEntropy) {
+    pub(crate) fn leave_keys(&mut self) {
+        let now = self.driver.now();
+        if let Err(error) = self.driver.keys().note_running_time(now, &mut *self.entropy) {
             tracing::warn!("the running time is not noted: {error}");
         }
     }

@@ -4,22 +4,19 @@ use tortalk_mesh::Input;
 use tortalk_model::InstanceId;
 use tortalk_store::StoreError;
 
-use super::{Batch, Engine};
+use crate::{Batch, Driver, Engine};
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// This node is called otherwise from now on, so that nobody who has seen it elsewhere knows
     /// it again. Links that are up, over Tor or within this machine, go on as they are.
     // req: DSC-40
-    pub(super) fn rename(
+    pub(crate) fn rename(
         &mut self,
-        batch: &mut Batch,
+        batch: &mut Batch<D>,
         instance_id: InstanceId,
     ) -> Result<(), StoreError> {
         // For a machine that is built anew, too.
-        self.config.instance_id = instance_id;
-        if let Some(links) = &self.around.links {
-            links.rename(instance_id);
-        }
+        self.core.config.instance_id = instance_id;
         if self.is_broken() { Ok(()) } else { self.step(batch, Input::Renamed(instance_id)) }
     }
 }

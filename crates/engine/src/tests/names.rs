@@ -1,9 +1,9 @@
 //! Names that several people have, and whom they mean.
 
+use tortalk_api::protocol::ContactLine;
 use tortalk_mesh::Write;
 
 use super::*;
-use crate::control::protocol::ContactLine;
 
 impl Bench {
     fn contact(&mut self, request: Request) -> Result<ContactLine, RequestError> {
@@ -40,12 +40,12 @@ fn a_taken_name_gets_a_number_and_the_answer_and_an_event_say_so() {
 fn two_who_have_one_name_since_an_earlier_build_are_reached_by_digits() {
     let mut bench = Bench::new();
     let people = [bench.add(7), bench.add(8)];
-    let mut second = bench.engine.contact(&people[1]).unwrap().unwrap().clone();
+    let mut second = bench.engine.core.contact(&people[1]).unwrap().unwrap().clone();
     second.name = "P7 ".to_owned();
-    bench.engine.store.begin().unwrap();
-    bench.engine.store.apply(&[Write::PutContact(Box::new(second))]).unwrap();
-    bench.engine.store.commit().unwrap();
-    bench.engine.contacts = None;
+    bench.engine.core.store.begin().unwrap();
+    bench.engine.core.store.apply(&[Write::PutContact(Box::new(second))]).unwrap();
+    bench.engine.core.store.commit().unwrap();
+    bench.engine.core.contacts = None;
     let error = bench.contact(of("p7")).unwrap_err();
     assert_eq!(error.kind, ErrorKind::AmbiguousWho);
     for identity in people.map(|identity| identity.to_string()) {

@@ -4,7 +4,7 @@ use tortalk_keys::identity_from_bytes;
 use tortalk_keys::invite::{Invite, InviteError};
 use tortalk_model::IdentityKey;
 
-use super::contacts::Contacts;
+use crate::contacts::Contacts;
 
 /// Fewer digits than this are not taken for an identity.
 const DIGITS_MIN: usize = 8;
@@ -66,7 +66,7 @@ pub(crate) fn resolve(
         Err(error) => Some(error),
     };
     let wanted = tortalk_alike::name(who);
-    if let Some(identity) = super::hex::decode(&wanted).map(IdentityKey::from_bytes)
+    if let Some(identity) = crate::hex::decode(&wanted).map(IdentityKey::from_bytes)
         && (contacts.get(&identity).is_some() || nearby.contains(&identity))
     {
         return Ok(identity);
@@ -108,7 +108,7 @@ fn is_digits(text: &str) -> bool {
 }
 
 fn whole_identity(digits: &str) -> Option<IdentityKey> {
-    identity_from_bytes(super::hex::decode(digits)?).ok()
+    identity_from_bytes(crate::hex::decode(digits)?).ok()
 }
 
 fn unknown(who: &str) -> WhoError {

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::{ContactLine, EvidenceLine, MessageLine, RelayState, RequestedLine};
 use tortalk_keys::card::Card;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
@@ -13,39 +15,36 @@ use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Direction, HistoryEntry, StoreError, is_late};
 
-use super::Engine;
-use super::relays::{state_of, where_is};
-use crate::control::event::NodeEvent;
-use crate::control::protocol::{ContactLine, EvidenceLine, MessageLine, RelayState, RequestedLine};
-use crate::relays::Condition;
+use crate::relays::{relay_state, where_is};
+use crate::{Driver, Engine};
 
-impl Engine {
+impl<D: Driver> Engine<D> {
     /// The line for an event of the machine, or `None` for one without a line.
-    pub(super) fn render_event(&mut self, event: Event) -> Result<Option<NodeEvent>, StoreError> {
+    pub(crate) fn render_event(&mut self, event: Event) -> Result<Option<NodeEvent>, StoreError> {
         Ok(Some(match event {
             Event::Received(message) => {
-                let name = self.name_of(&message.contact)?;
-                let row = self.store.row_of(&message.message_id)?;
+                let name = self.core.name_of(&message.contact)?;
+                let row = self.core.store.row_of(&message.message_id)?;
                 NodeEvent::Received { message: Box::new(incoming_line(&message, row, name)) }
             }
             // What nobody sees has no state that anybody follows.
-            Event::StateChanged { message_id, .. } if !self.store.is_shown(&message_id)? => {
+            Event::StateChanged { message_id, .. } if !self.core.store.is_shown(&message_id)? => {
                 return Ok(None);
             }
             Event::StateChanged { message_id, contact, state, at: _ } => NodeEvent::State {
                 message_id: message_id.to_string(),
                 identity: contact.to_string(),
-                name: self.name_of(&contact)?,
+                name: self.core.name_of(&contact)?,
                 state: state.word().to_owned(),
                 peers: peers(state),
             },
             Event::PeerUp { identity, contact: _ } => NodeEvent::PeerUp {
                 identity: identity.to_string(),
-                contact: self.contact_name(&identity)?,
+                contact: self.core.contact_name(&identity)?,
             },
             Event::PeerDown { identity } => NodeEvent::PeerDown {
                 identity: identity.to_string(),
-                contact: self.contact_name(&identity)?,
+                contact: self.core.contact_name(&identity)?,
             },
             Event::PeerNamed { identity, name } => {
                 NodeEvent::PeerNamed { identity: identity.to_string(), own_name: name }
@@ -61,17 +60,17 @@ impl Engine {
             }
             Event::Gap { contact, missing } => NodeEvent::Gap {
                 identity: contact.to_string(),
-                name: self.name_of(&contact)?,
+                name: self.core.name_of(&contact)?,
                 missing,
             },
             Event::SentAgain { contact, count } => NodeEvent::SentAgain {
                 identity: contact.to_string(),
-                name: self.name_of(&contact)?,
+                name: self.core.name_of(&contact)?,
                 count,
             },
             Event::TooMuch { contact } => {
                 let identity = contact.to_string();
-                NodeEvent::TooMuch { identity, name: self.name_of(&contact)? }
+                NodeEvent::TooMuch { identity, name: self.core.name_of(&contact)? }
             }
             Event::ContactRemoved { identity } => {
                 NodeEvent::ContactRemoved { identity: identity.to_string() }
@@ -89,7 +88,7 @@ impl Engine {
             }
             Event::PlaceClaimed { identity, by } => NodeEvent::PlaceClaimed {
                 identity: identity.to_string(),
-                name: self.name_of(&identity)?,
+                name: self.core.name_of(&identity)?,
                 by: by.to_string(),
             },
             Event::ContactChanged(contact) => {
@@ -98,40 +97,44 @@ impl Engine {
             }
             Event::ClockDiffers { contact, offset_ms } => NodeEvent::ClockDiffers {
                 identity: contact.to_string(),
-                name: self.name_of(&contact)?,
+                name: self.core.name_of(&contact)?,
                 offset_ms,
             },
             Event::ProfileElsewhere { how } => {
-                NodeEvent::ProfileElsewhere { how: how.map(super::copies::shown) }
+                NodeEvent::ProfileElsewhere { how: how.map(crate::restore::shown) }
             }
             Event::RelayAdopted { relay } => NodeEvent::RelayAdopted { relay: where_is(&relay) },
-            Event::RelayUp { relay } => return Ok(self.relay_news(&relay, RelayState::Up)),
-            Event::RelayDown { relay, why } => {
-                return Ok(self.relay_news(&relay, state_of(Condition::Down(why))));
+            Event::RelayUp { relay } => {
+                return Ok(self.driver.record_relay_state(&self.core, &relay, RelayState::Up));
             }
-            Event::RelayFull { relay } => return Ok(self.relay_news(&relay, RelayState::Full)),
+            Event::RelayDown { relay, why } => {
+                return Ok(self.driver.record_relay_state(&self.core, &relay, relay_state(why)));
+            }
+            Event::RelayFull { relay } => {
+                return Ok(self.driver.record_relay_state(&self.core, &relay, RelayState::Full));
+            }
             Event::RelayClockDiffers { relay, offset_ms } => {
-                NodeEvent::RelayClockDiffers { url: self.own_relay_url(&relay), offset_ms }
+                NodeEvent::RelayClockDiffers { url: self.driver.relay_url(&relay), offset_ms }
             }
             _ => return Ok(None),
         }))
     }
 
-    pub(super) fn contact_line(
+    pub(crate) fn contact_line(
         &mut self,
         identity: &IdentityKey,
     ) -> Result<Option<ContactLine>, StoreError> {
         let around = self.around_contacts(Some(identity))?;
-        Ok(self.contact(identity)?.map(|contact| line_of(contact, &around)))
+        Ok(self.core.contact(identity)?.map(|contact| line_of(contact, &around)))
     }
 
     /// A contact as far as they are known, whatever else cannot be read.
-    pub(super) fn known_line(&mut self, identity: &IdentityKey) -> Option<ContactLine> {
+    pub(crate) fn known_line(&mut self, identity: &IdentityKey) -> Option<ContactLine> {
         let around = self.around_contacts(Some(identity)).unwrap_or_else(|error| {
             self.cannot_read(error);
             self.around_contacts_but(BTreeMap::new())
         });
-        match self.contact(identity) {
+        match self.core.contact(identity) {
             Ok(contact) => contact.map(|contact| line_of(contact, &around)),
             Err(error) => {
                 self.cannot_read(error);
@@ -140,17 +143,18 @@ impl Engine {
         }
     }
 
-    pub(super) fn contact_lines(&mut self) -> Result<Vec<ContactLine>, StoreError> {
+    pub(crate) fn contact_lines(&mut self) -> Result<Vec<ContactLine>, StoreError> {
         let around = self.around_contacts(None)?;
-        let contacts = self.contacts()?.all().iter().filter(|contact| !is_another_now(contact));
+        let contacts =
+            self.core.contacts()?.all().iter().filter(|contact| !is_another_now(contact));
         Ok(contacts.map(|contact| line_of(contact, &around)).collect())
     }
 
     /// Around one contact, or around all.
     fn around_contacts(&self, one: Option<&IdentityKey>) -> Result<AroundContacts, StoreError> {
         let unread = match one {
-            Some(one) => BTreeMap::from([(*one, self.store.unread_from(one)?)]),
-            None => self.store.unread()?.into_iter().collect(),
+            Some(one) => BTreeMap::from([(*one, self.core.store.unread_from(one)?)]),
+            None => self.core.store.unread()?.into_iter().collect(),
         };
         Ok(self.around_contacts_but(unread))
     }
@@ -158,39 +162,26 @@ impl Engine {
     fn around_contacts_but(&self, unread: BTreeMap<IdentityKey, u64>) -> AroundContacts {
         AroundContacts {
             unread,
-            linked: self.nearby().into_iter().map(|person| person.identity).collect(),
-            now: self.around.clock.wall(),
+            linked: self.core.nearby().into_iter().map(|person| person.identity).collect(),
+            now: self.driver.now().wall,
         }
     }
 
-    /// What the user calls somebody; the start of the identity for a stranger.
-    pub(super) fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
-        let name = self.contact(identity)?.map(|contact| contact.name.clone());
-        Ok(name.unwrap_or_else(|| stranger(identity)))
-    }
-
     /// What the state of a message rests on, and the names of those who said so.
-    pub(super) fn evidence_lines(
+    pub(crate) fn evidence_lines(
         &mut self,
         entry: &HistoryEntry,
     ) -> Result<Vec<EvidenceLine>, StoreError> {
         let mut lines = Vec::new();
         for evidence in &entry.evidence {
             let name = match evidence {
-                Evidence::Handed { peer, .. } => self.contact_name(peer)?,
+                Evidence::Handed { peer, .. } => self.core.contact_name(peer)?,
                 Evidence::AtRelay { relay, .. } => self.own_relay_place(relay)?,
                 _ => None,
             };
             lines.push(EvidenceLine { name, ..evidence_line(evidence, &entry.contact) });
         }
         Ok(lines)
-    }
-
-    pub(super) fn contact_name(
-        &mut self,
-        identity: &IdentityKey,
-    ) -> Result<Option<String>, StoreError> {
-        Ok(self.contact(identity)?.map(|contact| contact.name.clone()))
     }
 }
 
@@ -225,11 +216,11 @@ struct AroundContacts {
 }
 
 /// What somebody is called who has no name here: the start of the identity.
-pub(super) fn stranger(identity: &IdentityKey) -> String {
+pub fn stranger(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
 
-pub(super) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
+pub(crate) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
     let card = contact.card.as_deref().and_then(|bytes| Card::reread(bytes).ok());
     card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
 }
@@ -268,7 +259,7 @@ fn line_of(contact: &Contact, around: &AroundContacts) -> ContactLine {
     }
 }
 
-pub(super) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
+pub(crate) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
     let incoming = entry.direction == Direction::Incoming;
     MessageLine {
         row: entry.row,
@@ -309,7 +300,7 @@ fn incoming_line(message: &IncomingMessage, row: Option<u64>, name: String) -> M
     }
 }
 
-pub(super) fn requested_line(request: &ContactRequest) -> RequestedLine {
+pub(crate) fn requested_line(request: &ContactRequest) -> RequestedLine {
     RequestedLine {
         identity: request.identity.to_string(),
         own_name: request.name.clone(),

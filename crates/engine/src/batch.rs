@@ -1,0 +1,234 @@
+//! Batching: many inputs share one transaction, and nothing is dispatched before its commit.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use tortalk_api::protocol::{Request, RequestError};
+use tortalk_mesh::{Input, LinkAction, Mesh, Ready, RequestId, Write};
+use tortalk_store::StoreError;
+use tortalk_wire::ByeReason;
+
+use crate::requests::PostCommit;
+use crate::restore::Copied;
+use crate::{Driver, Engine, EngineInput, LinkedTo};
+
+/// Inputs that one commit is shared by.
+const BATCH_INPUTS_MAX: usize = 1024;
+/// Bytes from links that one commit is shared by.
+const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
+/// Requests in one batch that are carried out behind its commit: most write a file.
+const BATCH_DEFERRED_MAX: usize = 8;
+
+/// What is done in one transaction.
+pub(crate) struct Batch<D: Driver> {
+    /// A transaction is open.
+    pub(crate) open: bool,
+    /// The machine is up to the moment.
+    pub(crate) awake: bool,
+    pub(crate) ready: Ready,
+    /// Requests whose answer the machine gives.
+    pub(crate) commands: Commands<D>,
+    /// Requests that are carried out once all else is committed, in their order.
+    pub(crate) deferred: Vec<(Request, D::Responder)>,
+    pub(crate) refused: Vec<(RequestError, D::Responder)>,
+}
+
+/// The commands of a batch that wait for their outcome.
+pub(crate) type Commands<D> =
+    BTreeMap<RequestId, (PostCommit<<D as crate::Host>::SettingsChange>, <D as Driver>::Responder)>;
+
+impl<D: Driver> Default for Batch<D> {
+    fn default() -> Self {
+        Self {
+            open: false,
+            awake: false,
+            ready: Ready::default(),
+            commands: BTreeMap::new(),
+            deferred: Vec::new(),
+            refused: Vec::new(),
+        }
+    }
+}
+
+impl<D: Driver> Engine<D> {
+    /// Handles expired timers and the driver's pending inputs in one transaction, commits it and
+    /// dispatches the results. Inputs beyond the batch limits stay pending.
+    ///
+    /// # Errors
+    /// If the store is damaged.
+    pub fn run_batch(&mut self) -> Result<(), StoreError> {
+        self.batch(None)
+    }
+
+    /// Deals with an input and everything else that is there, in one commit.
+    pub(crate) fn batch(
+        &mut self,
+        first: Option<EngineInput<D::Responder>>,
+    ) -> Result<(), StoreError> {
+        let mut batch = Batch::default();
+        match self.fill(&mut batch, first).and_then(|()| self.make_durable(&mut batch)) {
+            Ok(()) => self.dispatch(batch),
+            Err(error) => self.fail(batch, error),
+        }
+    }
+
+    pub(crate) fn fill(
+        &mut self,
+        batch: &mut Batch<D>,
+        first: Option<EngineInput<D::Responder>>,
+    ) -> Result<(), StoreError> {
+        if !self.is_broken() {
+            self.wake(batch)?;
+        }
+        let (mut inputs, mut bytes) = (0, 0);
+        let mut next = first.or_else(|| self.driver.next_input(&self.core));
+        while let Some(input) = next {
+            inputs += 1;
+            match &input {
+                EngineInput::Frames { frames, weight, .. } => {
+                    inputs += frames.len();
+                    bytes += weight;
+                }
+                EngineInput::Relay { weight, .. } | EngineInput::Handled { weight } => {
+                    bytes += weight
+                }
+                _ => {}
+            }
+            self.take(batch, input)?;
+            let full = inputs >= BATCH_INPUTS_MAX
+                || bytes >= BATCH_BYTES_MAX
+                || batch.deferred.len() >= BATCH_DEFERRED_MAX;
+            next = if full { None } else { self.driver.next_input(&self.core) };
+        }
+        Ok(())
+    }
+
+    /// Brings the machine up to the moment: at the start, after a failure, and
+    /// when one of its deadlines has come.
+    pub(crate) fn wake(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        if core::mem::replace(&mut batch.awake, true) {
+            return Ok(());
+        }
+        self.renew_store(batch)?;
+        if self.core.state.is_stale() {
+            let (keyring, config) = (Arc::clone(&self.core.keyring), self.core.config.clone());
+            self.core.mesh = Mesh::new(keyring, config, self.driver.entropy(), &self.core.store)?;
+            self.core.state.built();
+        }
+        let fresh = self.core.state.is_fresh();
+        if fresh {
+            self.step(batch, Input::Started)?;
+            if self.addresses_up {
+                // Since before this machine was there to be told.
+                self.step(batch, Input::AddressUp)?;
+            }
+            self.tell_of_tor(batch)?;
+        }
+        if fresh || self.copied == Copied::Renewed {
+            self.settle_in(batch)?;
+        }
+        let now = self.driver.now();
+        if self.core.mesh.next_deadline(now) <= now.mono {
+            self.step(batch, Input::Tick)?;
+        }
+        Ok(())
+    }
+
+    fn take(
+        &mut self,
+        batch: &mut Batch<D>,
+        input: EngineInput<D::Responder>,
+    ) -> Result<(), StoreError> {
+        match input {
+            // While nothing can be stored, requests alone are worth a try.
+            EngineInput::Request(asker, request, responder) => {
+                self.request(batch, asker, *request, responder)
+            }
+            // One that began before this node was called otherwise: both ends would judge by
+            // other ids which of two links to keep.
+            EngineInput::LinkUp { link, own, .. }
+                if self.is_broken() || own != self.core.config.instance_id =>
+            {
+                self.driver.apply_links(vec![LinkAction::Close(link, ByeReason::Unspecified)]);
+                Ok(())
+            }
+            EngineInput::Moved(instance_id) => self.rename(batch, instance_id),
+            EngineInput::Mesh(input) => {
+                if matches!(input, Input::AddressUp) {
+                    self.addresses_up = true;
+                }
+                self.over_tor.note(&input);
+                if self.is_broken() { Ok(()) } else { self.step(batch, input) }
+            }
+            EngineInput::LinkUp { link, role, peer, handshake_hash, way, .. } => {
+                let (identity, instance_id) = (peer.identity, peer.instance_id);
+                let since = self.driver.now().mono;
+                let to = LinkedTo { way, identity, instance_id, role, since };
+                self.core.links.insert(link, to);
+                self.step(batch, Input::LinkUp { link, role, peer, handshake_hash, way })
+            }
+            EngineInput::Frames { link, frames, .. } => {
+                for frame in frames {
+                    // A link that the machine was not built with is closing.
+                    if self.core.links.contains_key(&link) {
+                        self.step(batch, Input::Frame { link, frame })?;
+                    }
+                }
+                Ok(())
+            }
+            EngineInput::Relay { input, .. } if !self.is_broken() => {
+                self.step(batch, Input::Relay(input))
+            }
+            EngineInput::Relay { .. } | EngineInput::Handled { .. } => Ok(()),
+            EngineInput::LinkDown { link } => {
+                if self.core.links.remove(&link).is_some() {
+                    self.step(batch, Input::LinkDown { link })?;
+                }
+                Ok(())
+            }
+        }
+    }
+
+    /// One input, with its writes applied before the next.
+    pub(crate) fn step(&mut self, batch: &mut Batch<D>, input: Input) -> Result<(), StoreError> {
+        let ready = self.core.mesh.handle(input, self.driver.now(), &self.core.store)?;
+        self.absorb(batch, ready)
+    }
+
+    fn absorb(&mut self, batch: &mut Batch<D>, mut ready: Ready) -> Result<(), StoreError> {
+        if !ready.writes.is_empty() && !batch.open {
+            self.core.store.begin()?;
+            batch.open = true;
+        }
+        self.driver.apply(&mut self.core.store, &mut ready)?;
+        let writes = core::mem::take(&mut ready.writes);
+        batch.ready.merge(ready);
+        // What is read later has it.
+        let Some(contacts) = &mut self.core.contacts else { return Ok(()) };
+        for write in writes {
+            match write {
+                Write::PutContact(contact) => contacts.put(*contact),
+                Write::DropContact(identity) => contacts.remove(&identity),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    // req: GSP-01
+    pub(crate) fn make_durable(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        if batch.awake {
+            let ready = self.core.mesh.settle(self.driver.now(), &self.core.store)?;
+            self.absorb(batch, ready)?;
+        }
+        if batch.open {
+            self.driver.commit(&mut self.core.store)?;
+        }
+        Ok(())
+    }
+
+    /// Whether nothing is tried unasked, because the store has just failed.
+    pub(crate) fn is_broken(&self) -> bool {
+        self.core.state.is_broken(self.driver.now().mono)
+    }
+}

@@ -1,0 +1,115 @@
+//! The engine state that a driver may read while the engine calls it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use tortalk_keys::link_auth::Role;
+use tortalk_mesh::{ClockOwner, Contact, Keyring, LinkId, Mesh, MeshConfig, Nearby, Way};
+use tortalk_model::{IdentityKey, InstanceId, MonoMillis, Now};
+use tortalk_store::{Store, StoreError};
+
+use crate::contacts::Contacts;
+use crate::render::stranger;
+use crate::state::State;
+
+/// The state machine, the store and the tables that the engine keeps beside them.
+pub struct Core {
+    pub(crate) mesh: Mesh,
+    pub(crate) store: Store,
+    pub(crate) keyring: Arc<Keyring>,
+    pub(crate) config: MeshConfig,
+    /// Every link between its `LinkUp` and its `LinkDown`.
+    pub(crate) links: BTreeMap<LinkId, LinkedTo>,
+    /// `None` until they are read.
+    pub(crate) contacts: Option<Contacts>,
+    pub(crate) state: State,
+}
+
+/// The peer and transport of a link.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct LinkedTo {
+    /// The transport.
+    pub way: Way,
+    /// The peer's identity.
+    pub identity: IdentityKey,
+    /// The peer's instance id.
+    pub instance_id: InstanceId,
+    /// This node's role in the handshake.
+    pub role: Role,
+    /// When the link came up.
+    pub since: MonoMillis,
+}
+
+impl Core {
+    /// The protocol state machine.
+    pub const fn mesh(&self) -> &Mesh {
+        &self.mesh
+    }
+
+    /// The profile's database.
+    pub const fn store(&self) -> &Store {
+        &self.store
+    }
+
+    /// The current secrets. A new `Arc` replaces them after each key change.
+    pub const fn keyring(&self) -> &Arc<Keyring> {
+        &self.keyring
+    }
+
+    /// The configuration with which the state machine is rebuilt.
+    pub const fn config(&self) -> &MeshConfig {
+        &self.config
+    }
+
+    /// Changes [`Self::config`]. The running state machine needs the matching command as well.
+    pub const fn config_mut(&mut self) -> &mut MeshConfig {
+        &mut self.config
+    }
+
+    /// The links that are up.
+    pub fn links(&self) -> impl Iterator<Item = &LinkedTo> {
+        self.links.values()
+    }
+
+    /// The message of the last store failure, until a commit succeeds again.
+    pub fn store_error(&self) -> Option<&str> {
+        self.state.fault()
+    }
+
+    /// The clock offsets of connected contacts and relays, in milliseconds. Empty while the state
+    /// machine waits to be rebuilt.
+    pub fn clock_offsets(&self, now: Now) -> Vec<(ClockOwner, i64)> {
+        if self.state.is_stale() { Vec::new() } else { self.mesh.clocks(now) }
+    }
+
+    /// What the user calls somebody; the start of the identity for a stranger.
+    pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
+        let name = self.contact(identity)?.map(|contact| contact.name.clone());
+        Ok(name.unwrap_or_else(|| stranger(identity)))
+    }
+
+    /// The name of a contact, or `None` for a stranger.
+    pub fn contact_name(&mut self, identity: &IdentityKey) -> Result<Option<String>, StoreError> {
+        Ok(self.contact(identity)?.map(|contact| contact.name.clone()))
+    }
+
+    /// Who is linked; nobody while the machine is not to be relied on.
+    pub(crate) fn nearby(&self) -> Vec<Nearby> {
+        if self.state.is_stale() { Vec::new() } else { self.mesh.nearby() }
+    }
+
+    pub(crate) fn contacts(&mut self) -> Result<&Contacts, StoreError> {
+        if self.contacts.is_none() {
+            self.contacts = Some(Contacts::of(tortalk_mesh::Read::contacts(&self.store)?));
+        }
+        Ok(self.contacts.get_or_insert_default())
+    }
+
+    pub(crate) fn contact(
+        &mut self,
+        identity: &IdentityKey,
+    ) -> Result<Option<&Contact>, StoreError> {
+        Ok(self.contacts()?.get(identity))
+    }
+}

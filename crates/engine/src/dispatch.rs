@@ -1,0 +1,125 @@
+//! What leaves the engine, once it is durable.
+
+use tortalk_api::event::{EventLine, NodeEvent};
+use tortalk_mesh::{Answer, Event, LinkAction, LinkId, Ready};
+use tortalk_store::StoreError;
+use tortalk_wire::ByeReason;
+
+use crate::batch::Commands;
+use crate::failure::is_beyond_use;
+use crate::{Batch, Driver, Engine, Responder as _};
+
+impl<D: Driver> Engine<D> {
+    /// Lets out everything that is durable now.
+    pub(crate) fn dispatch(&mut self, mut batch: Batch<D>) -> Result<(), StoreError> {
+        if batch.awake {
+            self.has_settled_in();
+            self.core.state.settled();
+        }
+        if batch.open && self.core.state.store_works() {
+            tracing::info!("the store works again");
+            self.tell(NodeEvent::StoreWorks);
+        }
+        for (error, responder) in batch.refused {
+            responder.respond(Err(error));
+        }
+        self.dispatch_ready(batch.ready, &mut batch.commands);
+        for (request, responder) in batch.deferred {
+            if let Err(error) = self.reply(&request, responder) {
+                self.beyond_use.get_or_insert(error);
+            }
+        }
+        self.beyond_use.take().map_or(Ok(()), Err)
+    }
+
+    /// Something that belongs to what is committed cannot be read. That is no reason to
+    /// take anything back; what is damaged ends the node when all else is said.
+    pub(crate) fn cannot_read(&mut self, error: StoreError) {
+        tracing::error!("what was stored cannot be read again: {error}");
+        if is_beyond_use(&error) {
+            self.beyond_use.get_or_insert(error);
+        }
+    }
+
+    pub(crate) fn dispatch_ready(&mut self, ready: Ready, commands: &mut Commands<D>) {
+        if let Some(acquaintances) = ready.acquaintances {
+            self.driver.set_acquaintances(acquaintances);
+        }
+        let mut links = ready.links;
+        // A link may have closed later in the same batch.
+        links.retain(|action| self.core.links.contains_key(&link_of(action)));
+        self.driver.apply_links(links);
+        self.driver.apply_relays(ready.relays);
+        for Answer { request, outcome } in ready.answers {
+            if let Some((then, responder)) = commands.remove(&request) {
+                let answer = self.conclude(then, outcome);
+                responder.respond(answer);
+            }
+        }
+        let mut missed = 0;
+        for event in ready.events {
+            // Whoever has the old key has all that its owner knew.
+            if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
+                self.key_looks.known_to_others();
+            }
+            match self.render_event(event) {
+                Ok(Some(event)) => self.tell(event),
+                Ok(None) => {}
+                Err(error) => {
+                    missed += 1;
+                    self.cannot_read(error);
+                }
+            }
+        }
+        // Whoever listens asks again for what they show.
+        if missed > 0 {
+            self.tell(NodeEvent::Missed { count: missed });
+        }
+        for dial in ready.dials {
+            self.driver.dial(dial);
+        }
+        if let Some(access) = ready.access {
+            self.driver.set_onion_access(access);
+        }
+        for dial in ready.onion_dials {
+            self.driver.dial_onion(dial);
+        }
+        if ready.beacon {
+            self.driver.send_beacon();
+        }
+    }
+
+    /// Closes every link and lets go of every relay, for a machine that will know
+    /// of none.
+    pub(crate) fn lose_links(&mut self, reason: ByeReason) {
+        for person in self.core.nearby() {
+            let contact = person.contact.then_some(person.name);
+            self.tell(NodeEvent::PeerDown { identity: person.identity.to_string(), contact });
+        }
+        if self.core.mesh.elsewhere().is_some() {
+            self.tell(NodeEvent::ProfileElsewhere { how: None });
+        }
+        self.close_links(reason);
+        self.driver.disconnect_relays();
+        self.core.state.lose_machine();
+    }
+
+    /// Closes every link and forgets it: what still comes from one is ignored.
+    pub(crate) fn close_links(&mut self, reason: ByeReason) {
+        let links = core::mem::take(&mut self.core.links).into_keys();
+        self.driver.apply_links(links.map(|link| LinkAction::Close(link, reason)).collect());
+    }
+
+    pub(crate) fn tell(&mut self, event: NodeEvent) {
+        let at = self.driver.now().wall.0;
+        self.driver.emit(EventLine { at, event });
+    }
+}
+
+pub(crate) const fn link_of(action: &LinkAction) -> LinkId {
+    let (LinkAction::Admit(link)
+    | LinkAction::Send(link, _)
+    | LinkAction::Close(link, _)
+    | LinkAction::Drop(link)) = action;
+    *link
+}

@@ -1,0 +1,133 @@
+//! The [`Engine`] type: construction, scheduling and shutdown.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::{Mesh, MeshConfig};
+use tortalk_model::MonoMillis;
+use tortalk_model::entropy::Entropy;
+use tortalk_store::{Store, StoreError};
+use tortalk_wire::ByeReason;
+
+use crate::query_queue::{Asker, Question, Questions};
+use crate::restore::Copied;
+use crate::rotation::KeyLooks;
+use crate::state::State;
+use crate::tor_status::OverTor;
+use crate::{Core, Driver};
+
+/// A node's protocol state machine and store, run by the driver `D`.
+///
+/// A method returns a [`StoreError`] only if the store is damaged. The driver should then call
+/// [`Self::shut_down`]. The engine recovers from all other store failures by itself.
+pub struct Engine<D: Driver> {
+    pub(crate) core: Core,
+    pub(crate) driver: D,
+    /// For new keys. The state machine has a source of its own.
+    pub(crate) entropy: Box<dyn Entropy + Send>,
+    pub(crate) last_request: u64,
+    pub(crate) questions: Questions<D::Responder>,
+    /// What was found while nothing could be taken back any more.
+    pub(crate) beyond_use: Option<StoreError>,
+    /// Discovery has said that an address is usable.
+    pub(crate) addresses_up: bool,
+    pub(crate) over_tor: OverTor,
+    pub(crate) key_looks: KeyLooks,
+    pub(crate) copied: Copied,
+    /// Searches that wait for the texts of the history.
+    pub(crate) searches: Vec<(Asker, Question<D::Responder>)>,
+}
+
+impl<D: Driver> Engine<D> {
+    /// Rotates the keys that are due and builds the state machine, which starts with the first
+    /// batch.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub fn new(store: Store, config: MeshConfig, mut driver: D) -> Result<Self, StoreError> {
+        let copied = Copied::look(&store, driver.location())?;
+        let (now, mut entropy) = (driver.now(), driver.entropy());
+        let key_looks = KeyLooks::begin(driver.keys(), now, &mut *entropy);
+        let keyring = Arc::new(driver.keys().keyring(store.store_id()));
+        let mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
+        let (links, state) = (BTreeMap::new(), State::begin());
+        Ok(Self {
+            core: Core { mesh, store, keyring, config, links, contacts: None, state },
+            driver,
+            entropy,
+            last_request: 0,
+            questions: Questions::default(),
+            beyond_use: None,
+            addresses_up: false,
+            over_tor: OverTor::default(),
+            key_looks,
+            copied,
+            searches: Vec::new(),
+        })
+    }
+
+    /// The state machine and the store.
+    pub const fn core(&self) -> &Core {
+        &self.core
+    }
+
+    /// The driver.
+    pub const fn driver(&self) -> &D {
+        &self.driver
+    }
+
+    /// The driver, for queueing inputs and collecting outputs.
+    pub const fn driver_mut(&mut self) -> &mut D {
+        &mut self.driver
+    }
+
+    /// The driver together with the core, for host code that needs both.
+    pub const fn parts_mut(&mut self) -> (&mut D, &mut Core) {
+        (&mut self.driver, &mut self.core)
+    }
+
+    /// The time at which the engine needs to run again if no input arrives.
+    pub fn next_deadline(&self) -> MonoMillis {
+        let now = self.driver.now();
+        let due =
+            self.core.state.next_try(now.mono).unwrap_or_else(|| self.core.mesh.next_deadline(now));
+        due.min(self.key_looks.next)
+    }
+
+    /// Does the work that follows a batch: it advances waiting searches, rotates and erases keys,
+    /// and starts recovery if the profile turns out to be an older copy.
+    ///
+    /// # Errors
+    /// If the store is damaged.
+    pub fn maintain(&mut self) -> Result<(), StoreError> {
+        if !self.searches.is_empty() {
+            // Somebody waits, however much else there is to do.
+            self.read_texts();
+        }
+        self.look_after_keys()?;
+        self.look_after_copies()
+    }
+
+    /// Sets the user's relays whose keys are known, out of `configured` in total. A change
+    /// rebuilds the state machine, which closes all links.
+    pub fn set_relays(&mut self, known: Vec<RelayAddress>, configured: usize) {
+        if known != self.core.config.relays {
+            self.core.config.awaits_relays = known.len() < configured;
+            self.core.config.relays = known;
+            self.lose_links(ByeReason::Unspecified);
+        }
+    }
+
+    /// Saves the key expiry timers, closes all links and the store, and returns the driver.
+    pub fn shut_down(mut self) -> D {
+        self.leave_keys();
+        self.close_links(ByeReason::Shutdown);
+        self.driver
+    }
+
+    /// Rebuilds the keyring after the key set or the store id has changed.
+    pub(crate) fn reload_keyring(&mut self) {
+        self.core.keyring = Arc::new(self.driver.keys().keyring(self.core.store.store_id()));
+    }
+}

@@ -1,0 +1,62 @@
+//! The sans-IO engine of a node: it owns the protocol state machine and the store.
+//!
+//! ```text
+//! begin a transaction
+//!   each pending input, up to a limit:  handle → apply
+//!   once:                               settle → apply
+//! commit durably
+//! dispatch: link actions, relay actions, responses, events, dials, beacon
+//! ```
+//!
+//! If the store fails, the engine discards the batch, fails its requests, closes all links (an
+//! unacknowledged peer sends again) and rebuilds the state machine from the store.
+//!
+//! A [`Driver`] supplies time, randomness, keys and inputs, and performs the effects. Its
+//! [`Host`] half answers requests about the host, such as settings and Tor. `tortalk-node` drives
+//! the engine with tokio, and the simulator drives it in virtual time. A driver's loop is:
+//!
+//! 1. Wait for an input or for [`Engine::next_deadline`].
+//! 2. Call [`Engine::run_batch`], then [`Engine::maintain`].
+//! 3. Call [`Engine::answer_next_query`] as long as it has time.
+//! 4. When idle, call [`Engine::do_background_work`].
+//!
+//! This crate never reads a clock, uses OS randomness, opens a socket or starts a thread. It
+//! reaches storage only through the store and the key set that it is given.
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+mod batch;
+mod contacts;
+mod core_state;
+mod dispatch;
+mod driver;
+mod engine;
+mod failure;
+mod hex;
+mod host;
+mod network_change;
+mod queries;
+mod query_queue;
+mod relays;
+mod render;
+mod requests;
+mod resolve;
+mod restore;
+mod rotation;
+mod searches;
+mod state;
+mod tor_status;
+
+#[cfg(test)]
+mod tests;
+
+pub use core_state::{Core, LinkedTo};
+pub use driver::{Driver, EngineInput, Responder};
+pub use engine::Engine;
+pub use host::Host;
+pub use queries::QueryError;
+pub use query_queue::Asker;
+pub use relays::{relay_state, where_is};
+pub use render::stranger;
+
+use batch::Batch;

@@ -1,0 +1,44 @@
+//! Relay addresses and states in responses and events.
+
+use tortalk_api::protocol::RelayState;
+use tortalk_keys::onion_name;
+use tortalk_keys::relay::{RelayAddress, RelayHost};
+use tortalk_mesh::Read as _;
+use tortalk_mesh::relay::RelayDown;
+use tortalk_model::RelayKey;
+use tortalk_store::StoreError;
+
+use crate::{Driver, Engine};
+
+impl<D: Driver> Engine<D> {
+    /// Where a relay of ours is, be it set or taken from an invite.
+    pub(crate) fn own_relay_place(&self, relay: &RelayKey) -> Result<Option<String>, StoreError> {
+        if let Some(url) = self.driver.relay_url(relay) {
+            return Ok(Some(url));
+        }
+        let adopted = self.core.store.adopted_relays()?;
+        Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(where_is))
+    }
+}
+
+/// A relay that no settings name, as people read it.
+pub fn where_is(relay: &RelayAddress) -> String {
+    match relay.host() {
+        RelayHost::Name(name) if name.contains(':') => format!("[{name}]:{}", relay.port()),
+        RelayHost::Name(name) => format!("{name}:{}", relay.port()),
+        RelayHost::Onion(public) => format!("{}:{}", onion_name::of_key(public), relay.port()),
+    }
+}
+
+/// The state of a relay that is down for this reason.
+pub const fn relay_state(why: RelayDown) -> RelayState {
+    match why {
+        RelayDown::Unreachable => RelayState::Unreachable,
+        RelayDown::OtherKey => RelayState::OtherKey,
+        RelayDown::Protocol => RelayState::NotARelay,
+        RelayDown::NotPrivate => RelayState::NotPrivate,
+        RelayDown::NoTor => RelayState::NoTor,
+        RelayDown::Safety => RelayState::Safety,
+        _ => RelayState::Other,
+    }
+}

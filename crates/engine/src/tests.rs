@@ -1,0 +1,379 @@
+//! The engine on a real profile, with a driver that the test controls.
+#![expect(clippy::disallowed_methods, reason = "the tests inspect the profile's files")]
+
+mod driver;
+mod history;
+mod keys;
+mod names;
+
+use std::sync::{Arc, mpsc};
+use std::time::Duration;
+
+use tempfile::TempDir;
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::{ErrorKind, Request, RequestError, Response};
+use tortalk_keys::link_auth::Role;
+use tortalk_mesh::{Input, Keyring, LinkAction, LinkId, MeshConfig, PeerAuth, Visibility, Way};
+use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_profile::{Argon2Cost, NewProfile};
+use tortalk_sqlite::StoreFault;
+use tortalk_store::{Store, StoreError};
+use tortalk_testkit::disk::{Fault, failing};
+
+use super::*;
+use driver::{Answered, START, TestDriver, TestResponder};
+
+/// An engine that the test drives by hand.
+struct Bench {
+    engine: Engine<TestDriver>,
+    _dir: TempDir,
+}
+
+impl Bench {
+    fn new() -> Self {
+        Self::made_at(START)
+    }
+
+    /// With a profile that was made at some time.
+    fn made_at(made: UnixMillis) -> Self {
+        let dir = TempDir::new().unwrap();
+        let path = dir.path().join("profile");
+        let new = NewProfile {
+            dir: &path,
+            name: "me",
+            passphrase: None,
+            cost: Argon2Cost::DEFAULT,
+            person: None,
+        };
+        let profile = tortalk_profile::create(&new, made, &mut OsEntropy).unwrap();
+        let store =
+            Store::open(profile.store_path(), profile.key().clone(), Box::new(OsEntropy)).unwrap();
+        let config = MeshConfig {
+            name: "me".to_owned(),
+            visibility: Visibility::Everyone,
+            read_receipts: false,
+            request_receipts: false,
+            carry: true,
+            awaits_relays: false,
+            instance_id: InstanceId::from_bytes([1; 16]),
+            relays: Vec::new(),
+        };
+        let mut engine = Engine::new(store, config, TestDriver::new(profile)).unwrap();
+        engine.run_batch().unwrap();
+        Self { engine, _dir: dir }
+    }
+
+    fn ask(&mut self, request: Request) -> Result<Response, RequestError> {
+        let (request, mut answered) = asked(1, request);
+        self.engine.batch(Some(request)).unwrap();
+        self.answer_all();
+        answered.try_recv().expect("an answer at once")
+    }
+
+    fn add(&mut self, first: u8) -> IdentityKey {
+        let identity = tortalk_keys::IdentitySecret::from_seed([first; 32]).public();
+        let add = Request::Add {
+            address: identity.to_string(),
+            name: format!("p{first}"),
+            text: String::new(),
+        };
+        self.ask(add).unwrap();
+        identity
+    }
+
+    fn link_up(&mut self, number: u64, identity: IdentityKey) -> mpsc::Receiver<LinkAction> {
+        let (orders, given) = mpsc::channel();
+        self.engine.driver.links.insert(LinkId(number), orders);
+        let up = EngineInput::LinkUp {
+            link: LinkId(number),
+            own: self.engine.core.config.instance_id,
+            role: Role::Responder,
+            peer: PeerAuth {
+                identity,
+                device_id: DeviceId::from_bytes([2; 8]),
+                instance_id: InstanceId::from_bytes([2; 16]),
+            },
+            handshake_hash: [0; 64],
+            way: Way::Address(([192, 0, 2, 1], 45_454).into()),
+        };
+        self.engine.batch(Some(up)).unwrap();
+        given
+    }
+
+    fn answer_all(&mut self) {
+        while self.engine.has_queries() {
+            self.engine.answer_next_query().unwrap();
+        }
+    }
+
+    fn told(&mut self) -> Vec<NodeEvent> {
+        core::mem::take(&mut self.engine.driver.events)
+    }
+
+    /// Opens the store anew, as a start does, after another program has run `sql` on its file.
+    fn reopen_after(&mut self, sql: &str) {
+        let (path, key) = (
+            self.engine.driver.profile.store_path().to_owned(),
+            self.engine.driver.profile.key().clone(),
+        );
+        let aside = TempDir::new().unwrap();
+        let other = Store::create(&aside.path().join("other"), key.clone(), Box::new(OsEntropy));
+        drop(core::mem::replace(&mut self.engine.core.store, other.unwrap()));
+        rusqlite::Connection::open(&path).unwrap().execute_batch(sql).unwrap();
+        self.engine.core.store = Store::open(&path, key, Box::new(OsEntropy)).unwrap();
+    }
+
+    /// Lets the pause after a failure be over; how long it was still.
+    fn wait_out_the_pause(&mut self) -> Duration {
+        let now = self.engine.driver.now.mono;
+        let pause = self.engine.core.state.next_try(now).expect("the store has failed").since(now);
+        self.engine.driver.advance(pause);
+        pause
+    }
+
+    /// How many stand in SQLite's log: the last frame of each says how large the database is.
+    fn commits(&self) -> usize {
+        let log =
+            std::fs::read(format!("{}-wal", self.engine.driver.profile.store_path().display()))
+                .unwrap();
+        let (header, frames) = log.split_at(32);
+        let page_bytes = u32::from_be_bytes(header[8..12].try_into().unwrap()) as usize;
+        frames.chunks(24 + page_bytes).filter(|frame| frame[4..8] != [0; 4]).count()
+    }
+}
+
+/// A request of the asker with this number.
+fn asked(asker: u64, request: Request) -> (EngineInput<TestResponder>, Answered) {
+    let (responder, answered) = TestResponder::new();
+    (EngineInput::Request(Asker::new(asker), Box::new(request), responder), answered)
+}
+
+fn send(text: &str) -> Request {
+    Request::Send { to: "p7".to_owned(), text: text.to_owned() }
+}
+
+fn history() -> Request {
+    Request::History {
+        with: None,
+        before: None,
+        below: None,
+        after: None,
+        limit: None,
+        search: None,
+    }
+}
+
+// req: GSP-01, GSP-02
+#[test]
+fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
+    let mut bench = Bench::new();
+    let peer = bench.add(7);
+    let before = bench.link_up(1, peer);
+    assert!(matches!(before.try_recv(), Ok(LinkAction::Admit(_))));
+    while before.try_recv().is_ok() {}
+    bench.told();
+
+    let Some(disk) = failing(Fault::Full) else { return };
+    let refused = bench.ask(send("lost?")).unwrap_err();
+    assert_eq!(refused.kind, ErrorKind::StoreFailed);
+    assert_eq!(
+        refused.message,
+        "nothing was stored: the disk is full: free some space and try again"
+    );
+    let told = bench.told();
+    assert!(told.iter().any(|event| matches!(event, NodeEvent::StoreFailed { .. })), "{told:?}");
+    assert!(told.iter().any(|event| matches!(event, NodeEvent::PeerDown { .. })), "{told:?}");
+    assert!(!told.iter().any(|event| matches!(event, NodeEvent::State { .. })), "{told:?}");
+    assert!(matches!(before.try_recv(), Ok(LinkAction::Close(..))), "the link is closed");
+    assert!(before.try_recv().is_err(), "and told nothing more");
+
+    // Reading goes on, links are turned away, and the line is not repeated.
+    assert_eq!(bench.ask(history()), Ok(Response::History { messages: Vec::new() }));
+    let Ok(Response::Status(status)) = bench.ask(Request::Status) else { panic!("no status") };
+    assert!(status.store_failed.is_some_and(|line| line.contains("disk is full")));
+    let turned_away = bench.link_up(2, peer);
+    assert!(matches!(turned_away.try_recv(), Ok(LinkAction::Close(..))));
+    assert_eq!(bench.ask(send("again")).unwrap_err().kind, ErrorKind::StoreFailed);
+    assert!(bench.told().is_empty());
+
+    // There is room again: the next request finds out, at once.
+    drop(disk);
+    assert!(matches!(bench.ask(send("kept")), Ok(Response::Queued(_))));
+    assert!(bench.told().contains(&NodeEvent::StoreWorks));
+    let Ok(Response::History { messages }) = bench.ask(history()) else { panic!("no history") };
+    assert_eq!(messages.len(), 1);
+    assert_eq!(messages[0].text.as_deref(), Some("kept"));
+    let after = bench.link_up(3, peer);
+    assert!(matches!(after.try_recv(), Ok(LinkAction::Admit(_))));
+}
+
+#[test]
+fn links_are_let_in_again_after_a_pause_that_grows() {
+    let mut bench = Bench::new();
+    let peer = bench.add(7);
+    let Some(disk) = failing(Fault::Broken) else { return };
+    bench.ask(send("x")).unwrap_err();
+    let first = bench.wait_out_the_pause();
+    bench.ask(send("x")).unwrap_err();
+    let second = bench.wait_out_the_pause();
+    assert!(second > first + Duration::from_millis(500), "{first:?} {second:?}");
+    drop(disk);
+    bench.wait_out_the_pause();
+    let given = bench.link_up(1, peer);
+    assert!(matches!(given.try_recv(), Ok(LinkAction::Admit(_))));
+}
+
+#[test]
+fn a_damaged_database_ends_the_engine_with_its_line() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    bench.reopen_after("ALTER TABLE message RENAME COLUMN shown TO lost");
+    let (request, mut answered) = asked(1, send("x"));
+    let ended = bench.engine.batch(Some(request));
+    assert_eq!(ended, Err(StoreError::Fault(StoreFault::Damaged)));
+    let refused = answered.try_recv().unwrap().unwrap_err();
+    assert!(refused.message.contains("damaged"), "{}", refused.message);
+}
+
+#[test]
+fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
+    let mut bench = Bench::new();
+    let peer = bench.add(7).to_string();
+    bench.told();
+    let hide = "ALTER TABLE message RENAME TO m; ALTER TABLE unread RENAME TO u;";
+    let mend = "DROP VIEW message; DROP VIEW unread;
+        ALTER TABLE m RENAME TO message; ALTER TABLE u RENAME TO unread;";
+    // A number that overflows is an error like any other; a text in its place is damage.
+    for (value, is_damage, name) in [("abs(1 << 63)", false, "P7"), ("'text'", true, "p7")] {
+        let (text, mut sent) = asked(1, send("kept"));
+        let (name, mut renamed) = asked(1, Request::Rename { who: "p7".into(), name: name.into() });
+        bench.engine.driver.inputs.push_back(name);
+        let mut batch = Batch::default();
+        bench.engine.fill(&mut batch, Some(text)).unwrap();
+        bench.engine.make_durable(&mut batch).unwrap();
+        bench.reopen_after(&format!(
+            "{hide}
+            CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
+            CREATE VIEW unread AS SELECT person, {value} AS count FROM m;"
+        ));
+        // What is damaged ends the engine, but only when all is said.
+        let ended = bench.engine.dispatch(batch);
+        assert_eq!(ended.is_err(), is_damage, "{ended:?}");
+        let sent = sent.try_recv();
+        assert!(matches!(sent, Ok(Ok(Response::Queued(_)))), "{sent:?}");
+        match renamed.try_recv() {
+            Ok(Ok(Response::Contact { contact })) => assert_eq!(contact.identity, peer),
+            other => panic!("{other:?}"),
+        }
+        // Whoever listens is told to look again, in place of what cannot be shown.
+        let told = bench.told();
+        assert!(matches!(told[..], [NodeEvent::Missed { count: 1.. }]), "{told:?}");
+        bench.reopen_after(mend);
+    }
+    assert_eq!(bench.ask(history()).map(count), Ok(2), "each text is there once");
+}
+
+#[test]
+fn whoever_asks_much_waits_for_it_alone() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let mut much: Vec<Answered> = Vec::new();
+    for _ in 0..64 {
+        let (question, answered) = asked(1, history());
+        bench.engine.batch(Some(question)).unwrap();
+        much.push(answered);
+    }
+    let (question, mut status) = asked(2, Request::Status);
+    bench.engine.batch(Some(question)).unwrap();
+    // One that is answered is followed by one of somebody else, and by all that is there.
+    bench.engine.answer_next_query().unwrap();
+    assert!(status.try_recv().is_err());
+    bench.engine.answer_next_query().unwrap();
+    assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
+    assert_eq!(much.iter_mut().filter_map(|answer| answer.try_recv().ok()).count(), 1);
+    assert!(bench.engine.has_queries());
+    // Who has gone away is not answered, and holds up nobody.
+    drop(much);
+    let (question, mut status) = asked(2, Request::Status);
+    bench.engine.batch(Some(question)).unwrap();
+    bench.engine.answer_next_query().unwrap();
+    assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
+    bench.answer_all();
+    assert!(bench.engine.questions.is_empty());
+}
+
+// req: DSC-25
+#[test]
+fn a_hint_changes_nothing_that_is_stored_and_no_link() {
+    let mut bench = Bench::new();
+    let peer = bench.add(7);
+    let orders = bench.link_up(1, peer);
+    while orders.try_recv().is_ok() {}
+    let before = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
+    let address = ([192, 0, 2, 1], 45_454).into();
+    for instance_id in [InstanceId::from_bytes([2; 16]), InstanceId::from_bytes([9; 16])] {
+        let heard = Input::Heard { address, instance_id };
+        bench.engine.batch(Some(EngineInput::Mesh(heard))).unwrap();
+        bench.engine.batch(Some(EngineInput::Mesh(Input::Neighbour { address }))).unwrap();
+    }
+    let after = (bench.commits(), bench.ask(Request::Contacts), bench.ask(Request::Nearby));
+    assert_eq!(before, after);
+    assert!(orders.try_recv().is_err(), "the link is told nothing");
+}
+
+#[test]
+fn what_is_there_shares_one_commit_and_a_question_needs_none() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let before = bench.commits();
+    bench.ask(history()).unwrap();
+    bench.ask(Request::Nearby).unwrap();
+    assert_eq!(bench.commits(), before, "nothing was written");
+
+    let mut answers = Vec::new();
+    for number in 0..100 {
+        let (request, answered) = asked(1, send(&number.to_string()));
+        bench.engine.driver.inputs.push_back(request);
+        answers.push(answered);
+    }
+    assert_eq!(bench.ask(history()).map(count), Ok(50), "the newest fifty of a hundred");
+    assert_eq!(bench.commits(), before + 1);
+    assert!(answers.iter_mut().all(|answer| matches!(answer.try_recv(), Ok(Ok(_)))));
+}
+
+fn count(response: Response) -> usize {
+    match response {
+        Response::History { messages } => messages.len(),
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    bench.ask(send("the quick fox")).unwrap();
+    bench.reopen_after("");
+    let [mut found, mut later] = [(); 2].map(|()| {
+        let Request::History { with, before, below, after, limit, .. } = history() else {
+            panic!()
+        };
+        let search = Some("fox".to_owned());
+        let search = Request::History { with, before, below, after, limit, search };
+        let (search, found) = asked(1, search);
+        bench.engine.batch(Some(search)).unwrap();
+        found
+    });
+    bench.answer_all();
+    assert!(found.try_recv().is_err());
+    assert!(matches!(bench.ask(Request::Status), Ok(Response::Status(_))));
+    while bench.engine.core.store.has_work() {
+        bench.engine.do_background_work();
+    }
+    // One by one, in their order.
+    bench.engine.answer_next_query().unwrap();
+    assert!(later.try_recv().is_err());
+    let Ok(Ok(Response::History { messages })) = found.try_recv() else { panic!("no answer") };
+    assert_eq!(messages.len(), 1);
+}

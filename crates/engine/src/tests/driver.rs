@@ -1,0 +1,131 @@
+//! A driver with a manual clock that records what the engine dispatches.
+
+use std::cell::Cell;
+use std::collections::{BTreeMap, VecDeque};
+use std::convert::Infallible;
+use std::rc::{Rc, Weak};
+use std::sync::mpsc::TryRecvError;
+
+use tortalk_api::event::EventLine;
+use tortalk_keys::acquaintance::Acquaintances;
+use tortalk_mesh::{Access, Dial, OnionDial, RelayAction};
+use tortalk_model::entropy::Entropy;
+use tortalk_model::{MonoMillis, Now};
+use tortalk_profile::{KeySet, Profile};
+
+use super::*;
+
+/// The wall clock when a test starts.
+pub(super) const START: UnixMillis = UnixMillis(1_790_000_000_000);
+
+/// A host without relays, Tor or discovery.
+pub(super) struct TestDriver {
+    pub(super) profile: Profile,
+    pub(super) now: Now,
+    pub(super) inputs: VecDeque<EngineInput<TestResponder>>,
+    pub(super) links: BTreeMap<LinkId, mpsc::Sender<LinkAction>>,
+    pub(super) events: Vec<NodeEvent>,
+}
+
+impl TestDriver {
+    pub(super) const fn new(profile: Profile) -> Self {
+        let now = Now { wall: START, mono: MonoMillis(1_000) };
+        Self { profile, now, inputs: VecDeque::new(), links: BTreeMap::new(), events: Vec::new() }
+    }
+
+    pub(super) fn advance(&mut self, time: Duration) {
+        self.now = Now { wall: self.now.wall.saturating_add(time), mono: self.now.mono + time };
+    }
+}
+
+impl Host for TestDriver {
+    type SettingsChange = Infallible;
+
+    fn conclude_change(
+        &mut self,
+        _: &mut Core,
+        change: Infallible,
+    ) -> Result<Response, RequestError> {
+        match change {}
+    }
+}
+
+impl Driver for TestDriver {
+    type Responder = TestResponder;
+
+    fn now(&self) -> Now {
+        self.now
+    }
+
+    fn entropy(&mut self) -> Box<dyn Entropy + Send> {
+        Box::new(OsEntropy)
+    }
+
+    fn keys(&mut self) -> &mut KeySet {
+        self.profile.keys_mut()
+    }
+
+    fn location(&self) -> Option<Vec<u8>> {
+        self.profile.place()
+    }
+
+    fn next_input(&mut self, _: &Core) -> Option<EngineInput<TestResponder>> {
+        self.inputs.pop_front()
+    }
+
+    fn apply_links(&mut self, actions: Vec<LinkAction>) {
+        for action in actions {
+            let _test_ignores_it = self.links[&dispatch::link_of(&action)].send(action);
+        }
+    }
+
+    fn apply_relays(&mut self, _: Vec<RelayAction>) {}
+
+    fn disconnect_relays(&mut self) {}
+
+    fn dial(&mut self, _: Dial) {}
+
+    fn dial_onion(&mut self, _: OnionDial) {}
+
+    fn set_acquaintances(&mut self, _: Arc<Acquaintances>) {}
+
+    fn set_onion_access(&mut self, _: Access) {}
+
+    fn send_beacon(&mut self) {}
+
+    fn emit(&mut self, line: EventLine) {
+        self.events.push(line.event);
+    }
+}
+
+type Slot = Cell<Option<Result<Response, RequestError>>>;
+
+pub(super) struct TestResponder(Weak<Slot>);
+
+/// The client's end of a [`TestResponder`].
+pub(super) struct Answered(Rc<Slot>);
+
+impl TestResponder {
+    pub(super) fn new() -> (Self, Answered) {
+        let slot = Rc::default();
+        (Self(Rc::downgrade(&slot)), Answered(slot))
+    }
+}
+
+impl Responder for TestResponder {
+    fn respond(self, result: Result<Response, RequestError>) {
+        if let Some(slot) = self.0.upgrade() {
+            slot.set(Some(result));
+        }
+    }
+
+    fn is_closed(&self) -> bool {
+        self.0.strong_count() == 0
+    }
+}
+
+impl Answered {
+    pub(super) fn try_recv(&mut self) -> Result<Result<Response, RequestError>, TryRecvError> {
+        self.0.take().ok_or(TryRecvError::Empty)
+    }
+}

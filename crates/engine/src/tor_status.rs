@@ -1,0 +1,37 @@
+//! The Tor status, which is replayed to a rebuilt state machine.
+
+use tortalk_keys::relay::OnionAddress;
+use tortalk_mesh::Input;
+use tortalk_store::StoreError;
+
+use crate::{Batch, Driver, Engine};
+
+/// What a machine that is built anew is to be told again.
+#[derive(Default)]
+pub(crate) struct OverTor {
+    works: bool,
+    own: Option<OnionAddress>,
+}
+
+impl OverTor {
+    pub(crate) fn note(&mut self, input: &Input) {
+        match input {
+            Input::Tor { works } => self.works = *works,
+            Input::OnionUp(own) => self.own = Some(own.clone()),
+            _ => {}
+        }
+    }
+}
+
+impl<D: Driver> Engine<D> {
+    /// Says what was said of Tor before this machine was there.
+    pub(crate) fn tell_of_tor(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        if let Some(own) = self.over_tor.own.clone() {
+            self.step(batch, Input::OnionUp(own))?;
+        }
+        if self.over_tor.works {
+            self.step(batch, Input::Tor { works: true })?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,113 @@
+//! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
+
+use tortalk_engine::{Core, Host, QueryError};
+use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::{Command, Visibility};
+use tortalk_model::RelayKey;
+use tortalk_settings::{Change, Settings};
+use tortalk_store::StoreError;
+
+use super::NodeDriver;
+use super::settings::word;
+use crate::control::event::NodeEvent;
+use crate::control::protocol::{
+    ContactRelay, ErrorKind, RelayState, Request, RequestError, Response, Status,
+};
+use crate::entropy::OsEntropy;
+use crate::profile::NoteError;
+
+impl Host for NodeDriver {
+    /// The change, and the settings that result from it.
+    type SettingsChange = Box<(Change, Settings)>;
+
+    fn plan_change(
+        &self,
+        request: &Request,
+    ) -> Result<Option<(Command, Self::SettingsChange)>, RequestError> {
+        self.validate_change(request)
+    }
+
+    fn conclude_change(
+        &mut self,
+        core: &mut Core,
+        change: Self::SettingsChange,
+    ) -> Result<Response, RequestError> {
+        self.save_change(core.config_mut(), *change)
+    }
+
+    fn save_name(&mut self, name: String) -> Result<(), RequestError> {
+        self.in_force.user.username = Some(name.clone());
+        self.keep_setting("user", "username", name)
+    }
+
+    fn save_visibility(&mut self, visibility: Visibility) -> Result<(), RequestError> {
+        self.show_to(visibility);
+        self.keep_setting("network", "visibility", word(visibility).to_owned())
+    }
+
+    fn handle_request(
+        &mut self,
+        core: &mut Core,
+        request: &Request,
+    ) -> Result<Response, QueryError> {
+        match request {
+            Request::Diagnose => Ok(self.diagnosis(core)?),
+            Request::Keep { key, text } => {
+                self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
+                Ok(Response::Done {})
+            }
+            Request::Kept { key } => {
+                Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
+            }
+            Request::Settings => self.settings(),
+            Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
+                self.change_settings(core, request)
+            }
+            Request::Safety => Ok(self.safety_answer(core)),
+            Request::SetSafety { on } => self.set_safety(core, *on),
+            Request::NewCircuits => self.new_circuits(core),
+            Request::Trust { interface, yes } => self.trust(core, interface, *yes),
+            _ => Err(QueryError::unsupported()),
+        }
+    }
+
+    fn complete_status(&self, core: &Core, status: &mut Status) -> Result<(), StoreError> {
+        let about = &self.around.about;
+        status.pid = std::process::id();
+        status.port = about.port;
+        status.profile = about.dir.display().to_string();
+        status.started_at = about.started_at;
+        status.relays = self.own_relays(core)?;
+        Ok(())
+    }
+
+    fn record_relay_state(
+        &mut self,
+        core: &Core,
+        relay: &RelayKey,
+        state: RelayState,
+    ) -> Option<NodeEvent> {
+        self.relay_news(core, relay, state)
+    }
+
+    fn contact_relay_status(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {
+        self.contact_relay(core, relay)
+    }
+
+    fn relay_url(&self, relay: &RelayKey) -> Option<String> {
+        self.own_relay_url(relay)
+    }
+
+    fn relays_missing_from_invite(&self, named: &[RelayAddress]) -> Vec<String> {
+        self.relays_left_out(named)
+    }
+}
+
+fn note_error(error: NoteError) -> QueryError {
+    let kind = match error {
+        NoteError::Name => ErrorKind::BadName,
+        NoteError::TooLong { .. } => ErrorKind::TextTooLong,
+        _ => ErrorKind::NoteFailed,
+    };
+    QueryError::Refused(RequestError::new(kind, error.to_string()))
+}
