@@ -1,6 +1,7 @@
 //! Requests, answers and errors of the control socket.
 
 mod answers;
+mod delivery;
 mod diagnosis;
 mod messages;
 mod safety;
@@ -13,6 +14,7 @@ pub use answers::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayState, RequestedLine, Response, SafetyNumber, Status,
 };
+pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };

@@ -1,7 +1,7 @@
 //! What commands and the chat say alike.
 
 use tortalk_client::{when, words};
-use tortalk_node::control::protocol::{MessageLine, Request, RequestedLine};
+use tortalk_node::control::protocol::{DeliveryState, MessageLine, Request, RequestedLine};
 
 use crate::output::{Output, Style};
 use crate::text;
@@ -33,7 +33,7 @@ pub(crate) fn message_lines(
             _ => format!("{}  {line}", " ".repeat(time_columns)).trim_end().to_owned(),
         });
     }
-    let mark = match message.state.as_deref() {
+    let mark = match message.delivery_state() {
         Some(state) => {
             let words = words::state_of(message, &message.name);
             Some((style_of(state), words.to_string()))
@@ -63,10 +63,10 @@ fn request_lines(out: Output, text: &str, incoming: bool) -> Vec<String> {
     lines
 }
 
-pub(crate) fn style_of(state: &str) -> Style {
+pub(crate) fn style_of(state: DeliveryState) -> Style {
     match state {
-        "delivered" | "read" => Style::Good,
-        "not confirmed" | "cancelled" => Style::Bad,
+        DeliveryState::Delivered | DeliveryState::Read => Style::Good,
+        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Style::Bad,
         _ => Style::Waiting,
     }
 }

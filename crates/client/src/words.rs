@@ -3,7 +3,7 @@
 use core::fmt;
 
 use tortalk_node::control::protocol::{
-    Elsewhere, EvidenceLine, MessageLine, RelayState, Unreached, Visible,
+    DeliveryState, Elsewhere, EvidenceLine, MessageLine, RelayState, Unreached, Visible,
 };
 
 use crate::text;
@@ -139,8 +139,8 @@ pub fn state<'a>(
     name: &'a str,
     identity: &str,
 ) -> Sentence<'a> {
-    match word {
-        "handed" => {
+    match DeliveryState::parse(word) {
+        DeliveryState::Handed => {
             let carriers = carriers(evidence);
             // Whoever it is for carries it no further.
             if carriers.iter().any(|carrier| carrier.peer.as_deref() == Some(identity)) {
@@ -153,11 +153,11 @@ pub fn state<'a>(
                 None => Sentence::WithPeople(count),
             }
         }
-        "at relay" => Sentence::AtRelay,
-        "delivered" => Sentence::OnDevice(name),
-        "read" => Sentence::Read(name),
-        "not confirmed" => Sentence::NoWord(name),
-        "cancelled" => Sentence::Stopped,
+        DeliveryState::AtRelay => Sentence::AtRelay,
+        DeliveryState::Delivered => Sentence::OnDevice(name),
+        DeliveryState::Read => Sentence::Read(name),
+        DeliveryState::NotConfirmed => Sentence::NoWord(name),
+        DeliveryState::Cancelled => Sentence::Stopped,
         _ => Sentence::Waiting(name),
     }
 }
@@ -171,7 +171,8 @@ pub fn state_of<'a>(message: &'a MessageLine, name: &'a str) -> Sentence<'a> {
 /// Whether a message has more carriers than its line names: only the answer to a request
 /// for this one message does.
 pub fn asks_for_carriers(word: &str, peers: Option<u32>, evidence: &[EvidenceLine]) -> bool {
-    word == "handed" && carriers(evidence).len() < peers.unwrap_or(0) as usize
+    DeliveryState::parse(word) == DeliveryState::Handed
+        && carriers(evidence).len() < peers.unwrap_or(0) as usize
 }
 
 /// What somebody is called among friends: the first word of their name.
@@ -181,12 +182,12 @@ pub fn first_name(name: &str) -> &str {
 
 /// Whether a message in this state has arrived.
 pub fn is_delivered(state: &str) -> bool {
-    matches!(state, "delivered" | "read")
+    DeliveryState::parse(state).is_delivered()
 }
 
 /// Whether nothing more is done for a message in this state. It may be read yet.
 pub fn is_final(state: &str) -> bool {
-    is_delivered(state) || matches!(state, "not confirmed" | "cancelled")
+    DeliveryState::parse(state).is_final()
 }
 
 /// How many sealed messages of one's own nobody has yet but this computer. With none there

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::event::NodeEvent;
-use tortalk_api::protocol::{ContactLine, EvidenceLine, MessageLine, RelayState, RequestedLine};
+use tortalk_api::protocol::{
+    self, ContactLine, EvidenceLine, MessageLine, RelayState, RequestedLine,
+};
 use tortalk_keys::card::Card;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
@@ -35,7 +37,7 @@ impl<D: Driver> Engine<D> {
                 message_id: message_id.to_string(),
                 identity: contact.to_string(),
                 name: self.core.name_of(&contact)?,
-                state: state.word().to_owned(),
+                state: api_state(state).to_string(),
                 peers: peers(state),
             },
             Event::PeerUp { identity, contact: _ } => NodeEvent::PeerUp {
@@ -273,7 +275,7 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String) -> MessageLine {
         sent_at: entry.sent_at.0,
         stored_at: entry.at.0,
         late: entry.late,
-        state: entry.state.map(|state| state.word().to_owned()),
+        state: entry.state.map(|state| api_state(state).to_string()),
         peers: entry.state.and_then(peers),
         read: incoming.then_some(entry.read),
         evidence: Vec::new(),
@@ -323,6 +325,20 @@ fn shown(body: &Body) -> Option<String> {
     match body {
         Body::Text(text) | Body::ContactRequest { text, .. } => Some(text.clone()),
         _ => None,
+    }
+}
+
+/// The state machine's delivery state in the terms of the JSON interface.
+pub(crate) const fn api_state(state: DeliveryState) -> protocol::DeliveryState {
+    match state {
+        DeliveryState::Queued => protocol::DeliveryState::Queued,
+        DeliveryState::WaitingForKey => protocol::DeliveryState::WaitingForKey,
+        DeliveryState::Handed { .. } => protocol::DeliveryState::Handed,
+        DeliveryState::AtRelay => protocol::DeliveryState::AtRelay,
+        DeliveryState::Delivered => protocol::DeliveryState::Delivered,
+        DeliveryState::Read => protocol::DeliveryState::Read,
+        DeliveryState::NotConfirmed => protocol::DeliveryState::NotConfirmed,
+        DeliveryState::Cancelled => protocol::DeliveryState::Cancelled,
     }
 }
 

@@ -13,6 +13,7 @@ use tortalk_model::{IdentityKey, MessageId};
 use tortalk_store::StoreError;
 
 use crate::query_queue::{Asker, is_question};
+use crate::render::api_state;
 use crate::resolve::{self, WhoError};
 use crate::{Batch, Driver, Engine, hex};
 
@@ -228,7 +229,7 @@ impl<D: Driver> Engine<D> {
             Outcome::Done => Response::Done {},
             Outcome::Queued { message_id, state } => Response::Queued(Queued {
                 message_id: message_id.to_string(),
-                state: state.word().to_owned(),
+                state: api_state(state).to_string(),
             }),
             Outcome::Contact(identity) => self.contact_answer(&identity, None),
             Outcome::ContactOfOtherName { identity, wanted } => {

@@ -6,7 +6,7 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request, Response};
+use tortalk_node::control::protocol::{ContactLine, DeliveryState, ErrorKind, Request, Response};
 
 use crate::args::Add;
 use crate::context::{Context, Found};
@@ -82,11 +82,13 @@ async fn answer(events: &mut EventStream, contact: &ContactLine) -> Asked {
 /// What an event says of the question to somebody.
 fn told(event: &NodeEvent, to: &str) -> Option<Asked> {
     match event {
-        NodeEvent::State { identity, state, .. } if identity == to => match &**state {
-            "queued" | "waiting for key" => None,
-            "at relay" => Some(Asked::AtRelay),
-            _ => Some(Asked::Done),
-        },
+        NodeEvent::State { identity, state, .. } if identity == to => {
+            match DeliveryState::parse(state) {
+                DeliveryState::Queued | DeliveryState::WaitingForKey => None,
+                DeliveryState::AtRelay => Some(Asked::AtRelay),
+                _ => Some(Asked::Done),
+            }
+        }
         NodeEvent::Contact { contact } if contact.identity == to && contact.has_card => {
             Some(Asked::Done)
         }

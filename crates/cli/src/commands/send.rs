@@ -8,7 +8,7 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_client::words;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{MessageLine, Queued, Request, Response};
+use tortalk_node::control::protocol::{DeliveryState, MessageLine, Queued, Request, Response};
 
 use super::read_text;
 use crate::args::Send;
@@ -46,7 +46,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
             }
             // Programs read the node's word.
             let said = if out.is_json() { sent.state.clone() } else { sent.said(session).await? };
-            let kept = if args.wait > 0 && !words::is_delivered(&sent.state) {
+            let kept = if args.wait > 0 && !sent.delivery_state().is_delivered() {
                 session.safety().await?.and_then(|safety| words::safety::warning(&safety))
             } else {
                 None
@@ -55,7 +55,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
         })
         .await?;
 
-    let delivered = words::is_delivered(&sent.state);
+    let delivered = sent.delivery_state().is_delivered();
     if out.is_json() {
         let mut line = json!({ "message_id": sent.message_id, "state": sent.state });
         if let Some(peers) = sent.peers {
@@ -63,12 +63,12 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
         }
         out.object(&line)?;
     } else if delivered || args.wait == 0 {
-        out.line(&out.paint(style_of(&sent.state), &said))?;
+        out.line(&out.paint(style_of(sent.delivery_state()), &said))?;
     }
     if delivered || args.wait == 0 {
         return Ok(());
     }
-    let line = if words::is_final(&sent.state) {
+    let line = if sent.delivery_state().is_final() {
         format!("{said}: send it again if it still matters")
     } else {
         // req: TOR-53
@@ -91,6 +91,10 @@ struct Sent {
 }
 
 impl Sent {
+    fn delivery_state(&self) -> DeliveryState {
+        DeliveryState::parse(&self.state)
+    }
+
     /// Looks anew.
     async fn look(&mut self, session: &Session) -> Result<MessageLine, Failure> {
         let request = Request::Message { id: self.message_id.clone() };
@@ -110,7 +114,7 @@ impl Sent {
         let message = self.look(session).await?;
         let name = &message.name;
         let said = words::state_of(&message, name).to_string();
-        if self.state != "waiting for key" {
+        if self.delivery_state() != DeliveryState::WaitingForKey {
             return Ok(said);
         }
         let request = Request::Contact { who: message.identity.clone() };
@@ -129,7 +133,7 @@ async fn follow(
     sent: &mut Sent,
     until: Instant,
 ) -> Result<(), Failure> {
-    while !words::is_final(&sent.state) {
+    while !sent.delivery_state().is_final() {
         let Ok(event) = timeout_at(until, events.next()).await else { return Ok(()) };
         match event.ok_or_else(has_ended)?.event {
             NodeEvent::State { message_id, state, peers, .. } if message_id == sent.message_id => {

@@ -9,7 +9,9 @@ use tokio::sync::mpsc::Receiver;
 use tokio::time::timeout_at;
 use tortalk_node::control::client::Client;
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ContactLine, MessageLine, Request, Response, Status};
+use tortalk_node::control::protocol::{
+    ContactLine, DeliveryState, MessageLine, Request, Response, Status,
+};
 use tortalk_node::discovery::interfaces::{self, InterfaceKind};
 
 /// Nothing of the demo takes longer, unless it never happens.
@@ -153,7 +155,7 @@ impl Actor {
     pub(crate) async fn wait_for_states(
         &mut self,
         ids: &[String],
-        wanted: &str,
+        wanted: DeliveryState,
     ) -> Result<(), Problem> {
         let what = format!("{} messages to be {wanted}", ids.len());
         let mut waiting: Vec<&String> = ids.iter().collect();
@@ -164,7 +166,7 @@ impl Actor {
             let Response::Message { message } = self.request(request).await? else {
                 return Err(format!("{}: no details of a message", self.name));
             };
-            if message.state.as_deref() == Some(wanted) {
+            if message.delivery_state() == Some(wanted) {
                 waiting.pop();
                 continue;
             }
@@ -264,10 +266,14 @@ impl Actor {
         Ok(())
     }
 
-    pub(crate) async fn wait_for_state(&mut self, id: &str, wanted: &str) -> Result<(), Problem> {
+    pub(crate) async fn wait_for_state(
+        &mut self,
+        id: &str,
+        wanted: DeliveryState,
+    ) -> Result<(), Problem> {
         let fits = |event: &NodeEvent| {
             matches!(event, NodeEvent::State { message_id, state, .. }
-                if message_id == id && state == wanted)
+                if message_id == id && DeliveryState::parse(state) == wanted)
         };
         self.wait_for(&format!("a message to be {wanted}"), fits).await.map(|_| ())
     }

@@ -1,5 +1,7 @@
 //! A message for somebody who is away, in the hands of a common contact.
 
+use tortalk_node::control::protocol::DeliveryState;
+
 use super::actor::{Actor, Problem};
 use super::stage::{Sent, Stage, arrived_once, compare, send};
 
@@ -31,7 +33,7 @@ pub(super) async fn play(
         send(alice, bob.name, text, sent).await?;
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
-    alice.wait_for_states(&ours, "handed").await?;
+    alice.wait_for_states(&ours, DeliveryState::Handed).await?;
     stage.say(&format!("alice: carol took {CARRIED} along"))?;
     carol.kill().await?;
     stage.say("carol: kill -9")?;
@@ -52,7 +54,7 @@ pub(super) async fn play(
     bob.wait_until_nothing_waits().await?;
     bob.stop().await?;
     alice.start().await?;
-    alice.wait_for_states(&ours, "delivered").await?;
+    alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
     stage.say(&format!("alice: {CARRIED} on bob's device, by his receipts"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await

@@ -1,5 +1,7 @@
 //! Two people on one network.
 
+use tortalk_node::control::protocol::DeliveryState;
+
 use std::time::Instant;
 
 use super::actor::{Actor, Problem};
@@ -67,7 +69,7 @@ async fn talk(
         let written = Instant::now();
         let id = send(writer, reader.name, text.to_owned(), sent).await?;
         let kept = written.elapsed();
-        writer.wait_for_state(&id, "delivered").await?;
+        writer.wait_for_state(&id, DeliveryState::Delivered).await?;
         let delivered = written.elapsed();
         if !reader.shown.iter().any(|shown| shown == text) {
             reader.wait_for("a message", |event| shows(event, text)).await?;
@@ -89,7 +91,7 @@ async fn kill_after_a_receipt(
 ) -> Result<(), Problem> {
     let text = "You have this on disk, says your receipt.";
     let id = send(alice, bob.name, text.to_owned(), sent).await?;
-    alice.wait_for_state(&id, "delivered").await?;
+    alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     bob.kill().await?;
     stage.say("bob: kill -9")?;
     let started = bob.start().await?;
@@ -119,7 +121,7 @@ async fn kill_recipient(
     }
     let started = bob.start().await?;
     stage.say(&format!("bob is back after {}", ms(started)))?;
-    alice.wait_for_state(&last, "delivered").await?;
+    alice.wait_for_state(&last, DeliveryState::Delivered).await?;
     stage.say("everything has a receipt")?;
     Ok(())
 }
@@ -141,8 +143,8 @@ async fn kill_sender(
     let Some(message) = kept.iter().find(|message| message.message_id == id) else {
         return Err("a message that was taken is not in its sender's history".to_owned());
     };
-    if message.state.as_deref() != Some("delivered") {
-        alice.wait_for_state(&id, "delivered").await?;
+    if message.delivery_state() != Some(DeliveryState::Delivered) {
+        alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     }
     stage.say("the message went out and was confirmed")?;
     Ok(())

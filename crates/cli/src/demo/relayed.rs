@@ -1,5 +1,7 @@
 //! A message for somebody who is away, when nobody is there to carry it.
 
+use tortalk_node::control::protocol::DeliveryState;
+
 use super::actor::{Actor, Problem};
 use super::relay_process::Relay;
 use super::stage::{Sent, Stage, arrived_once, compare, send};
@@ -45,7 +47,7 @@ pub(super) async fn play(
         }
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
-    alice.wait_for_states(&ours, "at relay").await?;
+    alice.wait_for_states(&ours, DeliveryState::AtRelay).await?;
     stage.say(&format!("alice: {LEFT} at the relay, by its signed receipts"))?;
     alice.kill().await?;
     stage.say("alice: kill -9")?;
@@ -68,7 +70,7 @@ pub(super) async fn play(
 
     stage.scene("Alice comes back and fetches Bob's receipts")?;
     alice.start().await?;
-    alice.wait_for_states(&ours, "delivered").await?;
+    alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
     stage.say(&format!("alice: {LEFT} on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{Address, MessageLine, Request, Response};
+use tortalk_node::control::protocol::{Address, DeliveryState, MessageLine, Request, Response};
 
 use super::actor::{Actor, Problem};
 use crate::output::{Output, Style};
@@ -105,7 +105,7 @@ async fn check_direction(
         arrived_once(reader, &there, text)?;
         let mine = kept.iter().find(|message| message.message_id == *message_id);
         let Some(mine) = mine else { return Err(format!("forgotten by its sender: “{text}”")) };
-        if mine.state.as_deref() != Some("delivered") {
+        if mine.delivery_state() != Some(DeliveryState::Delivered) {
             let state = mine.state.as_deref().unwrap_or("without a state");
             return Err(format!("{state}, though it arrived: “{text}”"));
         }

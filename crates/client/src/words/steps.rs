@@ -1,7 +1,7 @@
 //! "Where is my message?": what has happened to it, and what comes next. Nothing is said
 //! that nobody has confirmed.
 
-use tortalk_node::control::protocol::{EvidenceLine, MessageLine};
+use tortalk_node::control::protocol::{DeliveryState, EvidenceLine, MessageLine};
 
 use super::Sentence;
 
@@ -44,13 +44,13 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
         };
         steps.push(Step { said, at: Some(line.at) });
     }
-    let next = match message.state.as_deref().unwrap_or_default() {
-        "queued" => Some(Sentence::NobodyYet),
-        "waiting for key" if accepted => Some(Sentence::NeedsDevice(name)),
-        "waiting for key" => Some(Sentence::NeedsYes(name)),
-        "handed" => Some(next_of_carriers(message, &carriers, name)),
-        "at relay" => Some(Sentence::NotPickedUp(name)),
-        "delivered" => Some(Sentence::NotRead(name)),
+    let next = match message.delivery_state() {
+        Some(DeliveryState::Queued) => Some(Sentence::NobodyYet),
+        Some(DeliveryState::WaitingForKey) if accepted => Some(Sentence::NeedsDevice(name)),
+        Some(DeliveryState::WaitingForKey) => Some(Sentence::NeedsYes(name)),
+        Some(DeliveryState::Handed) => Some(next_of_carriers(message, &carriers, name)),
+        Some(DeliveryState::AtRelay) => Some(Sentence::NotPickedUp(name)),
+        Some(DeliveryState::Delivered) => Some(Sentence::NotRead(name)),
         _ => None,
     };
     steps.extend(next.map(|said| Step { said, at: None }));

@@ -1,7 +1,7 @@
 //! "Where is my message?": what has happened to it, and what can be done.
 
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
-use tortalk_node::control::protocol::MessageLine;
+use tortalk_node::control::protocol::{DeliveryState, MessageLine};
 
 use super::steps::{self, Remedy, Step};
 use super::view_state::Memory;
@@ -56,8 +56,9 @@ fn sent(
 ) -> bool {
     let (say, person) = (talk.scene.words, talk.person);
     let steps = steps::steps(say, message, talk.short_name, person.has_card);
-    let remedy = steps::remedy(message.state.as_deref().unwrap_or_default());
-    let others = matches!(message.state.as_deref(), Some("handed" | "at relay"));
+    let remedy = steps::remedy(message);
+    let others =
+        matches!(message.delivery_state(), Some(DeliveryState::Handed | DeliveryState::AtRelay));
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);

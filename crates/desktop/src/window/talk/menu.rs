@@ -45,7 +45,7 @@ pub(super) fn show(
             Entry::Message(message) if entry.is_mine() => {
                 let id = || message.message_id.clone();
                 card = row(ui, Icon::MapPin, "talk-where-short", Action::Where(id()));
-                match steps::remedy(message.state.as_deref().unwrap_or_default()) {
+                match steps::remedy(message) {
                     Some(Remedy::Stop) => {
                         row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()));
                     }

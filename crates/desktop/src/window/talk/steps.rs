@@ -3,7 +3,7 @@
 //! [`tortalk_client::words`], for the command line too.
 
 use tortalk_client::words::{self, Sentence};
-use tortalk_node::control::protocol::MessageLine;
+use tortalk_node::control::protocol::{DeliveryState, MessageLine};
 
 use crate::look::icons::State as Sign;
 use crate::say;
@@ -32,14 +32,14 @@ pub(super) enum Remedy {
 /// The delivery icon of an outgoing message.
 pub(in crate::window) fn sign(message: &MessageLine) -> Sign {
     let reached = || matches!(words::state_of(message, ""), Sentence::Reached(_));
-    match message.state.as_deref().unwrap_or_default() {
+    match message.delivery_state() {
         // Carriers never take a contact request.
-        "handed" if message.request || reached() => Sign::Sent,
-        "handed" => Sign::WithFriend,
-        "at relay" => Sign::AtRelay,
-        "delivered" => Sign::Delivered,
-        "read" => Sign::Read,
-        "not confirmed" | "cancelled" => Sign::Failed,
+        Some(DeliveryState::Handed) if message.request || reached() => Sign::Sent,
+        Some(DeliveryState::Handed) => Sign::WithFriend,
+        Some(DeliveryState::AtRelay) => Sign::AtRelay,
+        Some(DeliveryState::Delivered) => Sign::Delivered,
+        Some(DeliveryState::Read) => Sign::Read,
+        Some(DeliveryState::NotConfirmed | DeliveryState::Cancelled) => Sign::Failed,
         _ => Sign::Waiting,
     }
 }
@@ -51,7 +51,7 @@ pub(super) fn state(words: &Words, message: &MessageLine, name: &str) -> String 
 
 /// Whether the sign alone says it: ticks need no words beside them.
 pub(super) fn is_plain(message: &MessageLine) -> bool {
-    matches!(message.state.as_deref(), None | Some("delivered" | "read"))
+    message.delivery_state().is_none_or(DeliveryState::is_delivered)
 }
 
 /// Whether somebody has it whose name was not asked for yet.
@@ -125,10 +125,13 @@ fn say(words: &Words, sentence: Sentence<'_>) -> String {
 }
 
 /// What makes sense with a message in this state.
-pub(super) fn remedy(state: &str) -> Option<Remedy> {
-    match state {
-        "queued" | "waiting for key" | "handed" | "at relay" => Some(Remedy::Stop),
-        "not confirmed" | "cancelled" => Some(Remedy::Again),
+pub(super) fn remedy(message: &MessageLine) -> Option<Remedy> {
+    match message.delivery_state()? {
+        DeliveryState::Queued
+        | DeliveryState::WaitingForKey
+        | DeliveryState::Handed
+        | DeliveryState::AtRelay => Some(Remedy::Stop),
+        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Some(Remedy::Again),
         _ => None,
     }
 }
