@@ -1,36 +1,38 @@
-//! One device: machine, store, clock and secrets, driven as a driver has to.
+//! One device: the real engine with its store, keys and clock.
 
 mod copy;
+mod driver;
 pub(crate) mod onions;
+mod outbox;
 
 use core::net::SocketAddr;
-use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
+use std::sync::Arc;
 
+use tortalk_api::protocol::Request;
+use tortalk_engine::{Asker, Core, Engine, EngineInput};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_link::LinkSelf;
 use tortalk_mesh::{
-    Access, Command, Input, LinkId, Mesh, MeshConfig, Ready, RequestId, Visibility,
+    Access, Input, Keyring, LinkAction, LinkId, MeshConfig, Published, RelayInput, Visibility,
 };
 use tortalk_model::entropy::Entropy as _;
-use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now, StoreId, UnixMillis};
+use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now, UnixMillis};
+use tortalk_profile::{Argon2Cost, KeySet, MemoryKeyStore};
+use tortalk_store::Store;
 use tortalk_store::vault::ProfileKey;
-use tortalk_store::{Store, StoreError};
 
-use crate::checks;
 use crate::dice::Dice;
 use crate::lies::Liar;
 use crate::plan::{CrashPoint, Person};
-use crate::secrets::Secrets;
-use crate::time::{Clock, MINUTE, Moment, SECOND};
+use crate::time::{Clock, Moment};
 use crate::violation::{Broken, Invariant};
-
-/// How often the clock is looked at for a new key.
-const ROTATION_LOOK: Duration = Duration::from_secs(3600);
-
-/// A node looks each minute. Here that is so where it matters.
-const KEYS_AFTER_CLOCK_MS: u64 = MINUTE;
+pub(crate) use driver::is_missed;
+use driver::{DISK_FULL, Judge, SimDriver};
+pub(crate) use outbox::Round;
+use outbox::SimResponder;
 
 /// Whether commits succeed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,23 +41,18 @@ pub(crate) enum Disk {
     Full,
 }
 
-/// What runs while a device is on.
-pub(crate) struct Running {
-    pub(crate) mesh: Mesh,
-    pub(crate) store: Store,
-    pub(crate) instance_id: InstanceId,
-    next_rotation: Moment,
-}
-
-/// Everything that is made ready in one transaction, which is open still.
-pub(crate) struct Prepared {
-    pub(crate) ready: Ready,
-    open: bool,
+/// The result of running a device's engine until its inbox is empty.
+pub(crate) struct Activity {
+    pub(crate) rounds: Vec<Round>,
+    /// The keyring has changed.
+    pub(crate) has_new_keys: bool,
+    /// The process has crashed, and restarts after this many milliseconds.
+    pub(crate) crashed_for_ms: Option<u64>,
 }
 
 pub(crate) struct Device {
     pub(crate) index: usize,
-    pub(crate) running: Option<Running>,
+    running: Option<Engine<SimDriver>>,
     pub(crate) clock: Clock,
     pub(crate) place: Option<usize>,
     /// How often it was given another address.
@@ -66,38 +63,31 @@ pub(crate) struct Device {
     pub(crate) asleep: bool,
     /// Envelopes that come on links are taken and never dealt with.
     pub(crate) swallows: bool,
-    /// What came and was not dealt with yet.
-    pub(crate) inbox: Vec<Input>,
     /// A look at the inbox is due already.
     pub(crate) woken: bool,
     /// The earliest deadline that is in the queue.
     pub(crate) deadline: Moment,
-    /// After a commit that failed: nothing is done until then, and how long the
-    /// next wait is.
-    trouble: Option<(Moment, u64)>,
     /// Where the process ends at its next commit, and how long it is gone then.
     pub(crate) crash: Option<(CrashPoint, u64)>,
     /// Links that are up, by the instance at their other end.
     pub(crate) linked: BTreeMap<InstanceId, u32>,
     /// Who is at the other end of each link that is up.
     pub(crate) peers: BTreeMap<LinkId, usize>,
-    /// Commands that wait for their answer, in order.
-    pub(crate) asked: BTreeMap<RequestId, Asked>,
     pub(crate) dice: Dice,
-    secrets: Secrets,
-    store_id: StoreId,
+    key_files: Arc<MemoryKeyStore>,
+    /// The keyring that the engine had last.
+    keyring: Arc<Keyring>,
     path: PathBuf,
-    /// The number of sealing keys and the storage key when the profile was copied.
-    keys_copied: Option<(usize, ProfileKey)>,
-    /// A copy was put back, and the machine has not heard of it.
-    is_copy: bool,
+    /// The key files and the storage key when the profile was copied.
+    keys_copied: Option<(MemoryKeyStore, ProfileKey)>,
+    /// How often the profile was restored from its copy.
+    restores: u64,
     key: ProfileKey,
     read_receipts: bool,
     relays: Vec<RelayAddress>,
     tor: bool,
     /// Who may open its onion service.
     pub(crate) access: Access,
-    requests: u64,
 }
 
 /// What the user asked for, as far as the answer matters.
@@ -117,16 +107,18 @@ impl Device {
         person: &Person,
         relays: Vec<RelayAddress>,
         dir: &Path,
-    ) -> Result<Self, StoreError> {
+    ) -> Result<Self, Broken> {
         let mut dice = Dice::branch(seed, 1_000 + index as u64);
         let mut clock = Clock::default();
         clock.set(Moment(0), person.clock_offset_ms);
         clock.drift(Moment(0), person.drift);
         let path = dir.join(format!("n{index}.sqlite"));
         let key = ProfileKey::from_bytes(dice.bytes());
-        let store = Store::create(&path, key.clone(), Box::new(Dice::new(dice.next())))?;
-        let store_id = store.store_id();
-        let secrets = Secrets::new(Dice::new(dice.next()), clock.now(Moment(0)).wall);
+        let store = Store::create(&path, key.clone(), Box::new(Dice::new(dice.next())));
+        let store_id = store.map_err(|e| works(&e))?.store_id();
+        let (key_files, wall) = (Arc::new(MemoryKeyStore::default()), clock.now(Moment(0)).wall);
+        let keys = KeySet::create(key_files.clone(), None, Argon2Cost::MIN, wall, &mut dice);
+        let keyring = Arc::new(keys.map_err(|e| works(&e))?.keyring(store_id));
         Ok(Self {
             index,
             running: None,
@@ -138,25 +130,21 @@ impl Device {
             asleep: false,
             swallows: false,
             peers: BTreeMap::new(),
-            inbox: Vec::new(),
             woken: false,
             deadline: Moment(u64::MAX),
-            trouble: None,
             crash: None,
             linked: BTreeMap::new(),
-            asked: BTreeMap::new(),
             dice,
-            secrets,
-            store_id,
+            key_files,
+            keyring,
             path,
             keys_copied: None,
-            is_copy: false,
+            restores: 0,
             key,
             read_receipts: person.read_receipts,
             relays,
             tor: person.tor,
             access: Access::Nobody,
-            requests: 0,
         })
     }
 
@@ -164,18 +152,25 @@ impl Device {
         self.running.is_some()
     }
 
+    /// The state machine and the store, while the process runs.
+    pub(crate) fn core(&self) -> Option<&Core> {
+        self.running.as_ref().map(Engine::core)
+    }
+
     pub(crate) fn identity(&self) -> IdentityKey {
-        self.secrets.identity()
+        self.keyring.identity.public()
     }
 
     /// From when and until when its newest sealing key is valid.
     pub(crate) fn newest_key(&self) -> Option<(UnixMillis, UnixMillis)> {
-        self.secrets.newest_key()
+        let mut keys = self.keyring.sealing.iter().rev();
+        let newest = keys.find(|key| key.published == Published::ToContacts)?;
+        Some((newest.not_before, newest.not_after))
     }
 
     /// The mailboxes by which it is known.
     pub(crate) fn mailboxes(&self) -> [MailboxKey; 2] {
-        self.secrets.mailboxes()
+        [self.keyring.intro_mailbox.public(), self.keyring.contact_mailbox.public()]
     }
 
     pub(crate) fn now(&self, at: Moment) -> Now {
@@ -194,18 +189,46 @@ impl Device {
 
     /// Who it is on links.
     pub(crate) fn link_self(&self) -> Option<LinkSelf> {
-        let running = self.running.as_ref()?;
         Some(LinkSelf {
-            identity: self.secrets.identity_secret(),
-            device_id: self.secrets.device_id(),
-            instance_id: running.instance_id,
+            identity: Arc::clone(&self.keyring.identity),
+            device_id: self.keyring.device_id,
+            instance_id: self.core()?.config().instance_id,
         })
     }
 
     /// Starts the process: store and machine come from the disk.
     pub(crate) fn start(&mut self, at: Moment) -> Result<(), Broken> {
         let store = self.open_store()?;
-        self.run(at, store)
+        let keys = KeySet::open(self.key_files.clone(), None).map_err(|e| works(&e))?;
+        let config = MeshConfig {
+            name: format!("n{}", self.index),
+            visibility: Visibility::Everyone,
+            read_receipts: self.read_receipts,
+            request_receipts: false,
+            carry: true,
+            awaits_relays: false,
+            instance_id: InstanceId::from_bytes(self.dice.bytes()),
+            relays: self.relays.clone(),
+        };
+        let driver = SimDriver {
+            now: self.now(at),
+            dice: Dice::new(self.dice.next()),
+            keys,
+            restores: self.restores,
+            inbox: VecDeque::new(),
+            outbox: Rc::default(),
+            disk: self.disk,
+            crash_point: None,
+            has_crashed: false,
+            judge: Judge::default(),
+        };
+        self.running = Some(Engine::new(store, config, driver).map_err(|e| works(&e))?);
+        if self.place.is_some() {
+            for input in [Input::AddressUp].into_iter().chain(self.tor_is_back()) {
+                self.push(input);
+            }
+        }
+        Ok(())
     }
 
     /// What is on the disk. Its process has to be off.
@@ -217,48 +240,10 @@ impl Device {
     /// Ends the process. What was not committed is gone, and what came in too.
     pub(crate) fn stop(&mut self) {
         self.running = None;
-        self.trouble = None;
         self.asleep = false;
-        self.lose_input();
-    }
-
-    /// Builds the machine anew on the store that is open, as after a commit that
-    /// failed.
-    pub(crate) fn rebuild(&mut self, at: Moment) -> Result<(), Broken> {
-        let Some(mut running) = self.running.take() else { return Ok(()) };
-        self.lose_input();
-        // Without a transaction there is nothing to take back.
-        let _none_open = running.store.rollback();
-        self.run(at, running.store)
-    }
-
-    fn run(&mut self, at: Moment, store: Store) -> Result<(), Broken> {
-        self.secrets.rotate_if_due(self.now(at).wall);
-        let instance_id = InstanceId::from_bytes(self.dice.bytes());
-        let config = MeshConfig {
-            name: format!("n{}", self.index),
-            visibility: Visibility::Everyone,
-            read_receipts: self.read_receipts,
-            request_receipts: false,
-            carry: true,
-            awaits_relays: false,
-            instance_id,
-            relays: self.relays.clone(),
-        };
-        let entropy = Box::new(Dice::new(self.dice.next()));
-        let mesh = Mesh::new(self.secrets.keyring(self.store_id), config, entropy, &store)
-            .map_err(|e| works(&e))?;
-        let next_rotation = at + ROTATION_LOOK;
-        self.running = Some(Running { mesh, store, instance_id, next_rotation });
-        self.inbox.push(Input::Started);
-        if core::mem::take(&mut self.is_copy) {
-            self.inbox.push(Input::Copied(self.secrets.keyring(self.store_id)));
-        }
-        if self.place.is_some() {
-            self.inbox.push(Input::AddressUp);
-            self.inbox.extend(self.tor_is_back());
-        }
-        Ok(())
+        self.linked.clear();
+        self.peers.clear();
+        self.crash = None;
     }
 
     /// What the machine is told when this device has a network again.
@@ -267,146 +252,107 @@ impl Device {
         if self.tor { vec![own, Input::Tor { works: true }] } else { Vec::new() }
     }
 
-    fn lose_input(&mut self) {
-        self.inbox.clear();
-        self.linked.clear();
-        self.peers.clear();
-        self.asked.clear();
-        self.crash = None;
-    }
-
-    /// Sets the clock on the wall. Keys are looked at soon after.
-    pub(crate) fn set_clock(&mut self, at: Moment, offset_ms: i64) {
-        self.clock.set(at, offset_ms);
-        if let Some(running) = &mut self.running {
-            running.next_rotation = running.next_rotation.min(at + KEYS_AFTER_CLOCK_MS);
-        }
-    }
-
-    /// Puts a command into the inbox.
-    pub(crate) fn ask(&mut self, command: Command, asked: Asked) {
-        self.requests += 1;
-        let request = RequestId(self.requests);
-        self.asked.insert(request, asked);
-        self.inbox.push(Input::Command(request, command));
-    }
-
-    /// Makes a new key where one is due, and gives it to the machine; whether it
-    /// did.
-    pub(crate) fn rotate_if_due(&mut self, at: Moment) -> bool {
-        let wall = self.now(at).wall;
-        let Some(running) = &mut self.running else { return false };
-        if at < running.next_rotation {
-            return false;
-        }
-        running.next_rotation = at + ROTATION_LOOK;
-        let rotated = self.secrets.rotate_if_due(wall);
-        if rotated {
-            self.inbox.push(Input::KeyringChanged(self.secrets.keyring(self.store_id)));
-        }
-        rotated
-    }
-
-    /// Whether nothing is done for now, because the disk did not take the last.
-    pub(crate) fn is_in_trouble(&self, at: Moment) -> bool {
-        self.trouble.is_some_and(|(until, _)| at < until)
-    }
-
-    /// The disk works, and what waits for it is worth a try at once.
-    pub(crate) const fn mend_disk(&mut self) {
-        self.disk = Disk::Works;
-        self.trouble = None;
-    }
-
-    /// A commit failed: when the next one is worth a try.
-    pub(crate) fn trouble(&mut self, at: Moment) -> Moment {
-        let wait = self.trouble.map_or(SECOND, |(_, wait)| (wait * 2).min(MINUTE));
-        self.trouble = Some((at + wait, wait));
-        at + wait
-    }
-
-    /// Deals with what came in one transaction, which stays open. What is said
-    /// is held to what was written, input by input.
-    pub(crate) fn prepare(&mut self, at: Moment, owners: &Owners) -> Result<Prepared, Broken> {
-        let now = self.now(at);
-        let mut inputs = core::mem::take(&mut self.inbox);
-        let judge = Judge { owners, peers: &self.peers, liar: self.liar.as_ref() };
-        let Some(running) = &mut self.running else {
-            return Ok(Prepared { ready: Ready::default(), open: false });
+    /// Queues an input for the engine, if the process runs.
+    pub(crate) fn push(&mut self, input: Input) {
+        let Some(engine) = &mut self.running else { return };
+        let input = match input {
+            Input::LinkUp { link, role, peer, handshake_hash, way } => {
+                let own = engine.core().config().instance_id;
+                EngineInput::LinkUp { link, own, role, peer, handshake_hash, way }
+            }
+            Input::Frame { link, frame } => {
+                EngineInput::Frames { link, weight: frame.encode().len(), frames: vec![frame] }
+            }
+            Input::LinkDown { link } => EngineInput::LinkDown { link },
+            Input::Relay(input) => {
+                let weight = match &input {
+                    RelayInput::Pulled { envelope, .. } => envelope.len(),
+                    _ => 0,
+                };
+                EngineInput::Relay { input, weight }
+            }
+            other => EngineInput::Mesh(other),
         };
-        if running.mesh.next_deadline(now) <= now.mono {
-            inputs.push(Input::Tick);
-        }
-        let mut all = Prepared { ready: Ready::default(), open: false };
-        for input in inputs {
-            let ready = running.mesh.handle(input, now, &running.store).map_err(|e| works(&e))?;
-            absorb(&mut running.store, &mut all, ready, &judge)?;
-        }
-        let ready = running.mesh.settle(now, &running.store).map_err(|e| works(&e))?;
-        absorb(&mut running.store, &mut all, ready, &judge)?;
-        Ok(all)
+        engine.driver_mut().inbox.push_back(input);
     }
 
-    /// Makes it durable, if the disk lets it.
-    pub(crate) fn commit(&mut self, prepared: &Prepared) -> Result<(), CommitError> {
-        let Some(running) = &mut self.running else { return Ok(()) };
-        if !prepared.open {
+    /// Queues a request of the user, if the process runs.
+    pub(crate) fn ask(&mut self, request: Request, asked: Asked) {
+        let Some(driver) = self.running.as_mut().map(Engine::driver_mut) else { return };
+        let responder = SimResponder { asked, outbox: Rc::clone(&driver.outbox) };
+        driver.inbox.push_back(EngineInput::Request(Asker::new(0), Box::new(request), responder));
+    }
+
+    /// Runs the engine until its inbox is empty or it crashes. Returns `None` if it is off.
+    pub(crate) fn run(
+        &mut self,
+        at: Moment,
+        owners: &mut Owners,
+    ) -> Result<Option<Activity>, Broken> {
+        let now = self.now(at);
+        let Some(engine) = &mut self.running else { return Ok(None) };
+        let driver = engine.driver_mut();
+        (driver.now, driver.disk) = (now, self.disk);
+        driver.crash_point = self.crash.map(|(point, _)| point);
+        // The driver borrows these for the duration of the run.
+        let (peers, liar) = (core::mem::take(&mut self.peers), self.liar.take());
+        driver.judge = Judge { owners: core::mem::take(owners), peers, liar };
+        let result = drain(engine);
+        let driver = engine.driver_mut();
+        let judge = core::mem::take(&mut driver.judge);
+        (*owners, self.peers, self.liar) = (judge.owners, judge.peers, judge.liar);
+        result?;
+
+        let crashed_for_ms = self.crash.filter(|_| driver.has_crashed).map(|(_, ms)| ms);
+        self.crash = self.crash.filter(|_| driver.crash_point.is_some());
+        let outbox = driver.outbox.take();
+        if let Some(broken) = outbox.broken {
+            return Err(broken);
+        }
+        let has_new_keys = !Arc::ptr_eq(&self.keyring, engine.core().keyring());
+        if has_new_keys {
+            self.keyring = Arc::clone(engine.core().keyring());
+            owners.extend(self.mailboxes().map(|mailbox| (mailbox, self.index)));
+        }
+        Ok(Some(Activity { rounds: outbox.rounds, has_new_keys, crashed_for_ms }))
+    }
+
+    /// The link actions that the device really performs: a liar alters them.
+    pub(crate) fn apply_lies(&mut self, actions: Vec<LinkAction>) -> Vec<LinkAction> {
+        match (&mut self.liar, &self.running) {
+            (Some(liar), Some(engine)) => liar.twist(actions, engine.core().store()),
+            _ => actions,
+        }
+    }
+
+    /// When the engine wants to run again.
+    pub(crate) fn next_deadline(&self) -> Moment {
+        let deadline = self.running.as_ref().map(Engine::next_deadline);
+        deadline.map_or(Moment(u64::MAX), |deadline| self.clock.moment_of(deadline))
+    }
+}
+
+/// The driver's loop. A store failure that was not injected is a violation.
+fn drain(engine: &mut Engine<SimDriver>) -> Result<(), Broken> {
+    loop {
+        for step in [Engine::run_batch, Engine::maintain] {
+            step(engine).map_err(|e| works(&e))?;
+            let error = engine.core().store_error();
+            if let Some(error) = error.filter(|error| *error != DISK_FULL.to_string()) {
+                return Err(Broken::new(Invariant::Works, error));
+            }
+            if engine.driver().has_crashed {
+                return Ok(());
+            }
+        }
+        if engine.driver().inbox.is_empty() {
             return Ok(());
         }
-        if self.disk == Disk::Full {
-            return Err(CommitError::Full);
-        }
-        running.store.commit().map_err(|e| CommitError::Broken(works(&e)))?;
-        self.trouble = None;
-        Ok(())
     }
-
-    /// When the machine wants to be asked again.
-    pub(crate) fn next_deadline(&self, at: Moment) -> Moment {
-        let Some(running) = &self.running else { return Moment(u64::MAX) };
-        let machine = self.clock.moment_of(running.mesh.next_deadline(self.now(at)));
-        machine.min(running.next_rotation)
-    }
-}
-
-/// Why a commit did not happen.
-pub(crate) enum CommitError {
-    Full,
-    Broken(Broken),
-}
-
-/// What is needed to judge what a device says.
-struct Judge<'a> {
-    owners: &'a Owners,
-    peers: &'a BTreeMap<LinkId, usize>,
-    liar: Option<&'a Liar>,
 }
 
 /// Whose mailbox each is.
 pub(crate) type Owners = BTreeMap<MailboxKey, usize>;
-
-fn absorb(
-    store: &mut Store,
-    all: &mut Prepared,
-    mut ready: Ready,
-    judge: &Judge<'_>,
-) -> Result<(), Broken> {
-    ready.writes.retain(|write| !judge.liar.is_some_and(|liar| liar.drops(write)));
-    if !ready.writes.is_empty() {
-        if !all.open {
-            store.begin().map_err(|e| works(&e))?;
-            all.open = true;
-        }
-        store.apply(&ready.writes).map_err(|e| works(&e))?;
-    }
-    // Nobody believes a liar.
-    if judge.liar.is_none() {
-        checks::borne_out(&ready, store)?;
-        checks::spread_holds(&ready, store, judge.owners, judge.peers)?;
-    }
-    all.ready.merge(ready);
-    Ok(())
-}
 
 pub(crate) fn works(error: &(impl core::error::Error + ?Sized)) -> Broken {
     Broken::new(Invariant::Works, error.to_string())

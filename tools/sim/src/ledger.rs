@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_mesh::{DeliveryState, IncomingMessage, OutgoingMessage, Purpose, Write};
+use tortalk_mesh::{DeliveryState, OutgoingMessage, Purpose, Write};
 use tortalk_model::limits::TTL_MAX;
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
-use tortalk_seal::{Body, BodyType};
+use tortalk_seal::BodyType;
 
 use crate::time::Moment;
 use crate::violation::{Broken, Holds, Invariant};
@@ -173,18 +173,17 @@ impl Ledger {
     }
 
     /// A message was shown to its recipient.
-    pub(crate) fn shown(&mut self, device: usize, message: &IncomingMessage) -> Holds {
+    pub(crate) fn shown(&mut self, device: usize, id: MessageId, text: Option<&str>) -> Holds {
         // What comes with a request is no text of a conversation.
-        if !matches!(message.body, Body::Text(_)) {
-            let first = self.shown_besides.insert((device, message.message_id));
+        let Some(text) = text else {
+            let first = self.shown_besides.insert((device, id));
             let twice = Broken::new(Invariant::OnceOnly, "a request was shown twice");
             return if first { Ok(()) } else { Err(twice) };
-        }
-        let Some(fate) = self.messages.get_mut(&message.message_id) else {
+        };
+        let Some(fate) = self.messages.get_mut(&id) else {
             return Err(Broken::new(Invariant::Authentic, "a message was shown that nobody wrote"));
         };
-        let same = matches!(&message.body, Body::Text(text) if *text == fate.text);
-        if fate.to != device || !same {
+        if fate.to != device || text != fate.text {
             let seen = "a message was shown that is another's or says something else";
             return Err(Broken::new(Invariant::Authentic, seen));
         }

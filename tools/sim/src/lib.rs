@@ -3,8 +3,8 @@
 //! ```text
 //! seed ─► plan ─► world ─► outcome
 //!          │        │
-//!          │        ├─ device: mesh machine + store on SQLite + clock, driven
-//!          │        │          as a driver has to: handle, apply, commit, say
+//!          │        ├─ device: the real engine, a store on SQLite, keys in memory
+//!          │        │          and a clock
 //!          │        ├─ cables: connections that are slow, stall and break
 //!          │        └─ ledger: what is true, against which all is held
 //!          └─ people, places, and every incident at its moment
@@ -34,7 +34,6 @@ pub mod outcome;
 pub mod plan;
 mod queue;
 mod relay;
-mod secrets;
 pub mod shrink;
 pub mod stories;
 pub mod swarm;

@@ -1,6 +1,7 @@
 //! The world: devices, what is between them, and one virtual time for all.
 
 mod cables;
+mod effects;
 mod incidents;
 mod profiles;
 mod relays;
@@ -8,21 +9,21 @@ mod ways;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use data_encoding::BASE64;
 use tempfile::TempDir;
-use tortalk_mesh::StorageProof;
+use tortalk_api::protocol::Request;
 use tortalk_mesh::{
-    Answer, Command, DeliveryState, Event, Evidence, Input, Outcome as Came, Read as _, Ready,
-    RelayAction, RelayInput, Write,
+    DeliveryState, Evidence, Input, Read as _, RelayAction, RelayInput, StorageProof, Write,
 };
 use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::{IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
 
 use crate::checks;
-use crate::device::{Asked, CommitError, Device, Owners, works};
+use crate::device::{Asked, Device, Owners, is_missed, works};
 use crate::dice::Dice;
 use crate::ledger::Ledger;
 use crate::outcome::{Figures, Outcome, Written};
-use crate::plan::{Cards, CrashPoint, Plan, Then, Waits};
+use crate::plan::{Cards, Plan, Then, Waits};
 use crate::queue::Queue;
 use crate::relay::{CallId, Relay};
 use crate::time::{DAY, HOUR, Moment};
@@ -125,7 +126,7 @@ impl World {
             let own = person.relays.iter().filter_map(|number| relays.get(*number));
             let own = own.map(|relay: &Relay| relay.address.clone()).collect();
             let device = Device::new(index, plan.seed, person, own, dir.path());
-            devices.push(device.map_err(|e| works(&e))?);
+            devices.push(device?);
         }
         let people = devices.iter().map(|device| (device.identity(), device.index)).collect();
         let owners = devices
@@ -185,14 +186,15 @@ impl World {
         for friends in self.plan.friends.clone() {
             for (me, other) in [(friends.a, friends.b), (friends.b, friends.a)] {
                 let (identity, name) = (self.devices[other].identity(), format!("n{other}"));
-                let card = self.devices[other].running.as_ref().and_then(|running| {
-                    running.mesh.own_contact_card().map(|card| card.as_bytes().to_vec())
-                });
-                let command = match (friends.cards, card) {
-                    (Cards::Exchanged, Some(card)) => Command::ImportCard { card, name },
-                    _ => Command::AddContact { identity, name, invite: None, text: String::new() },
+                let card =
+                    self.devices[other].core().and_then(|core| core.mesh().own_contact_card());
+                let request = match (friends.cards, card) {
+                    (Cards::Exchanged, Some(card)) => {
+                        Request::Import { card: BASE64.encode(card.as_bytes()), name }
+                    }
+                    _ => Request::Add { address: identity.to_string(), name, text: String::new() },
                 };
-                self.devices[me].ask(command, Asked::Other);
+                self.devices[me].ask(request, Asked::Other);
             }
         }
         for device in 0..self.devices.len() {
@@ -282,8 +284,8 @@ impl World {
             relay.sweep(self.now.wall()).map_err(|broken| broken.by(self.now, None))?;
         }
         for device in &self.devices {
-            if let Some(running) = &device.running {
-                checks::carried_is_bounded(&running.store)
+            if let Some(core) = device.core() {
+                checks::carried_is_bounded(core.store())
                     .map_err(|broken| broken.by(self.now, Some(device.index)))?;
             }
         }
@@ -293,8 +295,8 @@ impl World {
     /// Puts something into a device's inbox; it is dealt with soon, together with
     /// what comes meanwhile.
     fn tell(&mut self, device: usize, input: Input) {
-        if self.devices[device].is_on() && !self.devices[device].is_in_trouble(self.now) {
-            self.devices[device].inbox.push(input);
+        if self.devices[device].is_on() {
+            self.devices[device].push(input);
             self.wake_soon(device);
         }
     }
@@ -307,64 +309,32 @@ impl World {
         }
     }
 
-    /// One transaction of a device: everything that came, then the commit, and
-    /// only then what is said (GSP-01).
+    /// Runs a device's engine, then executes what it has committed and dispatched.
     fn wake(&mut self, device: usize) -> Result<(), Violation> {
-        let one = &self.devices[device];
-        if !one.is_on() || one.asleep || one.is_in_trouble(self.now) {
+        if self.devices[device].asleep {
             return Ok(());
         }
-        let (now, at) = (self.now, self.now);
+        let at = self.now;
         let by = |broken: Broken| broken.by(at, Some(device));
-        if self.devices[device].rotate_if_due(now) {
-            self.note(format_args!("n{device} new key"));
+        let activity = self.devices[device].run(at, &mut self.owners).map_err(by)?;
+        let Some(activity) = activity else { return Ok(()) };
+        if activity.has_new_keys {
+            self.note(format_args!("n{device} new keyring"));
             self.ways_touched = true;
         }
-        let prepared = self.devices[device].prepare(now, &self.owners);
-        let mut prepared = prepared.map_err(by)?;
-        let writes = core::mem::take(&mut prepared.ready.writes);
-        let crash = match writes.iter().any(is_missed) {
-            true => self.devices[device].crash.take(),
-            false => None,
-        };
-        let point = crash.map(|(point, _)| point);
-        if let Some((CrashPoint::BeforeCommit, gone_ms)) = crash {
-            self.crash(device, gone_ms);
-            return Ok(());
+        for round in activity.rounds {
+            self.committed(device, &round.writes).map_err(by)?;
+            self.execute(device, round).map_err(by)?;
         }
-        match self.devices[device].commit(&prepared) {
-            Ok(()) => {}
-            Err(CommitError::Full) => {
-                self.note(format_args!("n{device} disk full"));
-                self.lose_links(device, Loss::Heard);
-                self.end_calls(device);
-                self.devices[device].rebuild(now).map_err(by)?;
-                let again = self.devices[device].trouble(now);
-                self.queue.add(again, Happening::Wake(device));
-                return Ok(());
-            }
-            Err(CommitError::Broken(broken)) => return Err(by(broken)),
+        match activity.crashed_for_ms {
+            Some(gone_ms) => self.crash(device, gone_ms),
+            None => self.note_deadline(device),
         }
-        self.committed(device, &writes).map_err(by)?;
-        let ready = prepared.ready;
-        let said = match point {
-            Some(CrashPoint::BeforeWord) => 0,
-            Some(CrashPoint::HalfSaid) => ready.links.len() / 2,
-            _ => usize::MAX,
-        };
-        if said > 0 {
-            self.dispatch(device, ready, said)?;
-        }
-        if let Some((_, gone_ms)) = crash {
-            self.crash(device, gone_ms);
-            return Ok(());
-        }
-        self.note_deadline(device);
         Ok(())
     }
 
     fn note_deadline(&mut self, device: usize) {
-        let next = self.devices[device].next_deadline(self.now).max(self.now + REST_MS);
+        let next = self.devices[device].next_deadline().max(self.now + REST_MS);
         if next < self.devices[device].deadline {
             self.devices[device].deadline = next;
             self.queue.add(next, Happening::Deadline(device));
@@ -419,79 +389,12 @@ impl World {
         Err(Broken::new(Invariant::Evidence, seen))
     }
 
-    /// Lets out what is durable; of what goes to links only the first `said`.
-    fn dispatch(&mut self, device: usize, ready: Ready, said: usize) -> Result<(), Violation> {
-        let at = self.now;
-        let by = |broken: Broken| broken.by(at, Some(device));
-        for answer in ready.answers {
-            self.answered(device, &answer);
-        }
-        for event in &ready.events {
-            self.show(device, event).map_err(by)?;
-        }
-        let mut links = ready.links;
-        links.truncate(said);
-        let one = &mut self.devices[device];
-        if let (Some(liar), Some(running)) = (&mut one.liar, &one.running) {
-            links = liar.twist(links, &running.store);
-        }
-        self.act(device, links).map_err(by)?;
-        if said == usize::MAX {
-            self.act_on_relays(device, ready.relays);
-        }
-        for dial in ready.dials {
-            self.dial(device, dial.address);
-        }
-        for dial in ready.onion_dials {
-            self.dial_over_tor(device, dial);
-        }
-        if let Some(access) = ready.access {
-            self.devices[device].access = access;
-        }
-        if ready.beacon {
-            self.beacon(device);
-        }
-        Ok(())
-    }
-
-    fn answered(&mut self, device: usize, answer: &Answer) {
-        let asked = self.devices[device].asked.remove(&answer.request);
-        match (&answer.outcome, asked) {
-            (Ok(Came::Queued { message_id, .. }), Some(Asked::Text { to, text })) => {
-                let name = self.ledger.message_name(message_id);
-                let len = text.len();
-                self.note(format_args!("n{device} writes {name} to n{to}, {len} bytes"));
-                if let Some(fate) = self.ledger.messages.get_mut(message_id) {
-                    fate.accepted = true;
-                }
-            }
-            (Err(error), _) => self.note(format_args!("n{device} may not: {error}")),
-            _ => {}
-        }
-    }
-
-    fn show(&mut self, device: usize, event: &Event) -> Holds {
-        match event {
-            Event::Received(message) => {
-                let name = self.ledger.message_name(&message.message_id);
-                self.note(format_args!("n{device} gets {name}"));
-                self.ledger.shown(device, message)
-            }
-            Event::StateChanged { message_id, state, .. } => {
-                let name = self.ledger.message_name(message_id);
-                self.note(format_args!("n{device} sees {name} {}", state.word()));
-                self.ledger.state_shown(message_id, *state)
-            }
-            _ => Ok(()),
-        }
-    }
-
     /// Everybody at the same place hears a beacon, but for those who are linked
     /// with its sender: their machine would ignore it.
     fn beacon(&mut self, device: usize) {
         let (Some(address), Some(instance_id)) = (
             self.devices[device].address(),
-            self.devices[device].running.as_ref().map(|running| running.instance_id),
+            self.devices[device].core().map(|core| core.config().instance_id),
         ) else {
             return;
         };
@@ -576,9 +479,9 @@ impl World {
         let open: Vec<(MessageId, usize)> =
             self.ledger.undelivered().map(|(id, fate)| (*id, fate.from)).collect();
         for (id, from) in open {
-            let Some(running) = &self.devices[from].running else { continue };
+            let Some(core) = self.devices[from].core() else { continue };
             let by = |broken: Broken| broken.by(self.now, Some(from));
-            let message = running.store.outgoing(&id).map_err(|e| by(works(&e)))?;
+            let message = core.store().outgoing(&id).map_err(|e| by(works(&e)))?;
             if let Some(message) = message {
                 self.ledger.state_shown(&id, DeliveryState::of(&message)).map_err(by)?;
             }
@@ -610,13 +513,13 @@ impl World {
             }
         }
         for device in &self.devices {
-            let Some(running) = &device.running else { continue };
+            let Some(core) = device.core() else { continue };
             for (id, fate) in &self.ledger.envelopes {
                 // Clocks that were wrong made some that live longer.
                 if fate.expires_at.saturating_add(EXPIRY_TOLERANCE) >= self.now.wall() {
                     continue;
                 }
-                let held = running.store.envelope(id);
+                let held = core.store().envelope(id);
                 let broken = match held {
                     Ok(None) => continue,
                     Ok(Some(_)) => {
@@ -663,18 +566,6 @@ impl World {
             ended: self.now,
         }
     }
-}
-
-/// Whether somebody would miss this write if it were lost.
-const fn is_missed(write: &Write) -> bool {
-    matches!(
-        write,
-        Write::PutIncoming(_)
-            | Write::PutOutgoing(_)
-            | Write::PutEnvelope(_)
-            | Write::AddEvidence { .. }
-            | Write::HandedOver { .. }
-    )
 }
 
 /// A folder in memory where there is one: the disk's speed is of no interest

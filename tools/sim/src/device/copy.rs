@@ -2,8 +2,10 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use tortalk_model::entropy::Entropy as _;
+use tortalk_profile::MemoryKeyStore;
 use tortalk_store::vault::ProfileKey;
 
 use super::{Device, Disk, works};
@@ -16,7 +18,7 @@ impl Device {
     /// Copies the profile. Its process has to be off.
     pub(crate) fn copy(&mut self) -> Result<(), Broken> {
         replace(&self.path, &self.copied_to()).map_err(|e| works(&e))?;
-        self.keys_copied = Some((self.secrets.sealing_keys(), self.key.clone()));
+        self.keys_copied = Some((MemoryKeyStore::clone(&self.key_files), self.key.clone()));
         Ok(())
     }
 
@@ -26,11 +28,8 @@ impl Device {
         let Some((keys, key)) = self.keys_copied.clone() else { return Ok(false) };
         self.key = key;
         replace(&self.copied_to(), &self.path).map_err(|e| works(&e))?;
-        self.secrets.forget_later_than(keys);
-        // As a driver does that sees where its files lie.
-        let mut store = self.open_store()?;
-        store.renew_id().map_err(|e| works(&e))?;
-        (self.store_id, self.is_copy) = (store.store_id(), true);
+        self.key_files = Arc::new(keys);
+        self.restores += 1;
         Ok(true)
     }
 

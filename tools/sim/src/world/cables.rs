@@ -452,11 +452,6 @@ impl World {
         };
         let other = cable.ends[1 - side].device;
         let end = &mut cable.ends[side];
-        if self.devices[end.device].is_in_trouble(self.now) {
-            self.end(id, side);
-            self.say_end(id, side);
-            return;
-        }
         (end.up, end.peer) = (true, Some(peer.instance_id));
         self.ways_touched = true;
         let device = end.device;

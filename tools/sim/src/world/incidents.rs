@@ -1,6 +1,7 @@
 //! What happens to people and their devices, and how it ends.
 
-use tortalk_mesh::{Command, Input, Read as _, Standing};
+use tortalk_api::protocol::Request;
+use tortalk_mesh::{Input, Read as _, Standing};
 use tortalk_model::{IdentityKey, MessageId};
 
 use super::{Loss, World};
@@ -32,7 +33,7 @@ impl World {
             }
             Incident::Clock { device, offset_ms } => {
                 let now = self.now;
-                self.devices[device].set_clock(now, offset_ms);
+                self.devices[device].clock.set(now, offset_ms);
                 self.wake_soon(device);
             }
             Incident::Drift { device, drift } => {
@@ -82,13 +83,14 @@ impl World {
         let number = self.net.next();
         let mut text = format!("{number:016x} from n{from} to n{to}: ");
         text.extend(core::iter::repeat_n('.', len.saturating_sub(text.len())));
-        let command = Command::SendText { to: self.devices[to].identity(), text: text.clone() };
-        self.ask(from, command, Asked::Text { to, text });
+        let request =
+            Request::Send { to: self.devices[to].identity().to_string(), text: text.clone() };
+        self.ask(from, request, Asked::Text { to, text });
     }
 
-    fn ask(&mut self, device: usize, command: Command, asked: Asked) {
-        if self.devices[device].is_on() && !self.devices[device].is_in_trouble(self.now) {
-            self.devices[device].ask(command, asked);
+    fn ask(&mut self, device: usize, request: Request, asked: Asked) {
+        if self.devices[device].is_on() {
+            self.devices[device].ask(request, asked);
             self.wake_soon(device);
         }
     }
@@ -143,7 +145,7 @@ impl World {
 
     fn block(&mut self, who: usize, whom: usize, blocked: bool) {
         let identity = self.devices[whom].identity();
-        self.ask(who, Command::SetBlocked { identity, blocked }, Asked::Other);
+        self.ask(who, blocking(identity, blocked), Asked::Other);
     }
 
     fn cancel(&mut self, device: usize) {
@@ -154,7 +156,7 @@ impl World {
                 .is_some_and(|fate| fate.from == device && fate.accepted && !fate.state.is_final())
         });
         if let Some(&message_id) = newest {
-            self.ask(device, Command::Cancel { message_id }, Asked::Other);
+            self.ask(device, Request::Cancel { id: message_id.to_string() }, Asked::Other);
         }
     }
 
@@ -164,7 +166,7 @@ impl World {
             fate.is_some_and(|fate| fate.to == device && fate.shown > 0)
         });
         if let Some(message_id) = newest {
-            self.ask(device, Command::MarkRead { message_id }, Asked::Other);
+            self.ask(device, Request::MarkRead { id: message_id.to_string() }, Asked::Other);
         }
     }
 
@@ -179,7 +181,7 @@ impl World {
         let now: Moment = self.now;
         for device in 0..self.devices.len() {
             let one = &mut self.devices[device];
-            one.mend_disk();
+            one.disk = Disk::Works;
             one.crash = None;
             one.liar = None;
             one.clock.drift(now, 0);
@@ -191,8 +193,7 @@ impl World {
         }
         self.ways_changed();
         for (who, identity) in self.blocked() {
-            let command = Command::SetBlocked { identity, blocked: false };
-            self.ask(who, command, Asked::Other);
+            self.ask(who, blocking(identity, false), Asked::Other);
         }
         Ok(())
     }
@@ -201,11 +202,16 @@ impl World {
     /// again may have been lost with a commit.
     fn blocked(&self) -> Vec<(usize, IdentityKey)> {
         let blocked = |device: &Device| {
-            let running = device.running.as_ref()?;
-            let contacts = running.store.contacts().ok()?;
+            let contacts = device.core()?.store().contacts().ok()?;
             let blocked = contacts.into_iter().filter(|c| c.standing == Standing::Blocked);
             Some(blocked.map(|c| (device.index, c.identity)).collect::<Vec<_>>())
         };
         self.devices.iter().filter_map(blocked).flatten().collect()
     }
+}
+
+/// The request that blocks or unblocks a person.
+fn blocking(identity: IdentityKey, blocked: bool) -> Request {
+    let who = identity.to_string();
+    if blocked { Request::Block { who } } else { Request::Unblock { who } }
 }

@@ -1,0 +1,183 @@
+//! The simulator's [`Driver`]: virtual time, seeded randomness, injected failures and checks.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, VecDeque};
+use std::convert::Infallible;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use tortalk_api::event::EventLine;
+use tortalk_api::protocol::{RequestError, Response};
+use tortalk_engine::{Core, Driver, EngineInput, Host};
+use tortalk_keys::acquaintance::Acquaintances;
+use tortalk_mesh::{Access, Dial, LinkAction, LinkId, OnionDial, Ready, RelayAction, Write};
+use tortalk_model::Now;
+use tortalk_model::entropy::Entropy;
+use tortalk_profile::KeySet;
+use tortalk_sqlite::StoreFault;
+use tortalk_store::{Store, StoreError};
+
+use super::outbox::{Outbox, Round, SimResponder};
+use super::{Disk, Owners};
+use crate::checks;
+use crate::dice::Dice;
+use crate::lies::Liar;
+use crate::plan::CrashPoint;
+
+/// The error of an injected commit failure.
+pub(super) const DISK_FULL: StoreError = StoreError::Fault(StoreFault::Full);
+
+/// The host of one simulated process.
+pub(crate) struct SimDriver {
+    pub(super) now: Now,
+    pub(super) dice: Dice,
+    pub(super) keys: KeySet,
+    /// How often the profile was restored from its copy.
+    pub(super) restores: u64,
+    pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
+    pub(super) outbox: Rc<RefCell<Outbox>>,
+    pub(super) disk: Disk,
+    /// Where the process crashes at its next commit of a write that matters.
+    pub(super) crash_point: Option<CrashPoint>,
+    /// The crash point was reached, so nothing more is committed.
+    pub(super) has_crashed: bool,
+    pub(super) judge: Judge,
+}
+
+/// What is needed to judge what a device says.
+#[derive(Default)]
+pub(super) struct Judge {
+    pub(super) owners: Owners,
+    pub(super) peers: BTreeMap<LinkId, usize>,
+    pub(super) liar: Option<Liar>,
+}
+
+impl Host for SimDriver {
+    type SettingsChange = Infallible;
+
+    fn conclude_change(
+        &mut self,
+        _: &mut Core,
+        change: Infallible,
+    ) -> Result<Response, RequestError> {
+        match change {}
+    }
+}
+
+impl Driver for SimDriver {
+    type Responder = SimResponder;
+
+    fn now(&self) -> Now {
+        self.now
+    }
+
+    fn entropy(&mut self) -> Box<dyn Entropy + Send> {
+        Box::new(Dice::new(self.dice.next()))
+    }
+
+    fn keys(&mut self) -> &mut KeySet {
+        &mut self.keys
+    }
+
+    fn location(&self) -> Option<Vec<u8>> {
+        Some(self.restores.to_be_bytes().to_vec())
+    }
+
+    fn next_input(&mut self, _: &Core) -> Option<EngineInput<SimResponder>> {
+        self.inbox.pop_front()
+    }
+
+    /// Checks each step's output against the store, with its writes applied and no later ones.
+    fn apply(&mut self, store: &mut Store, step: &mut Ready) -> Result<(), StoreError> {
+        let Judge { owners, peers, liar } = &self.judge;
+        step.writes.retain(|write| !liar.as_ref().is_some_and(|liar| liar.drops(write)));
+        if !step.writes.is_empty() {
+            store.apply(&step.writes)?;
+        }
+        let mut outbox = self.outbox.borrow_mut();
+        outbox.uncommitted.extend(step.writes.iter().cloned());
+        // Nobody believes a liar.
+        if liar.is_none() && outbox.broken.is_none() {
+            outbox.broken = checks::borne_out(step, store)
+                .and_then(|()| checks::spread_holds(step, store, owners, peers))
+                .err();
+        }
+        Ok(())
+    }
+
+    fn commit(&mut self, store: &mut Store) -> Result<(), StoreError> {
+        let mut outbox = self.outbox.borrow_mut();
+        let writes = core::mem::take(&mut outbox.uncommitted);
+        let crash = self.crash_point.take_if(|_| writes.iter().any(is_missed));
+        if self.has_crashed || crash == Some(CrashPoint::BeforeCommit) {
+            (self.has_crashed, outbox.is_dead) = (true, true);
+            return Err(DISK_FULL);
+        }
+        if self.disk == Disk::Full {
+            outbox.rounds.push(Round { disk_was_full: true, ..Round::default() });
+            return Err(DISK_FULL);
+        }
+        store.commit()?;
+        let is_cut_short = crash == Some(CrashPoint::HalfSaid);
+        outbox.rounds.push(Round { writes, is_cut_short, ..Round::default() });
+        self.has_crashed = crash.is_some();
+        outbox.is_dead = crash == Some(CrashPoint::BeforeWord);
+        Ok(())
+    }
+
+    fn apply_links(&mut self, actions: Vec<LinkAction>) {
+        let mut outbox = self.outbox.borrow_mut();
+        if actions.iter().all(|action| matches!(action, LinkAction::Close(..))) {
+            outbox.record_unchecked(|round| round.links.extend(actions));
+        } else {
+            outbox.record(|round| round.links.extend(actions));
+        }
+    }
+
+    fn apply_relays(&mut self, actions: Vec<RelayAction>) {
+        self.outbox.borrow_mut().record(|round| round.relays.extend(actions));
+    }
+
+    fn disconnect_relays(&mut self) {
+        self.inbox.retain(|input| !matches!(input, EngineInput::Relay { .. }));
+        self.outbox.borrow_mut().record_unchecked(|round| {
+            round.relays.clear();
+            round.disconnects_relays = true;
+        });
+    }
+
+    fn dial(&mut self, dial: Dial) {
+        self.outbox.borrow_mut().record(|round| round.dials.push(dial));
+    }
+
+    fn dial_onion(&mut self, dial: OnionDial) {
+        self.outbox.borrow_mut().record(|round| round.onion_dials.push(dial));
+    }
+
+    /// Simulated devices are visible to everyone, so their handshakes need no recognition.
+    fn set_acquaintances(&mut self, _: Arc<Acquaintances>) {}
+
+    fn set_onion_access(&mut self, access: Access) {
+        self.outbox.borrow_mut().record(|round| round.access = Some(access));
+    }
+
+    fn send_beacon(&mut self) {
+        self.outbox.borrow_mut().record(|round| round.beacon = true);
+    }
+
+    fn emit(&mut self, line: EventLine) {
+        self.outbox.borrow_mut().record(|round| round.events.push(line.event));
+    }
+}
+
+/// Whether somebody would miss this write if it were lost.
+pub(crate) const fn is_missed(write: &Write) -> bool {
+    matches!(
+        write,
+        Write::PutIncoming(_)
+            | Write::PutOutgoing(_)
+            | Write::PutEnvelope(_)
+            | Write::AddEvidence { .. }
+            | Write::HandedOver { .. }
+    )
+}

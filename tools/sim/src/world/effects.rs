@@ -1,0 +1,118 @@
+//! Executes what an engine has dispatched, and checks its responses and events against the ledger.
+
+use data_encoding::HEXLOWER;
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::{self, RequestError, Response};
+use tortalk_mesh::DeliveryState;
+use tortalk_model::MessageId;
+
+use super::World;
+use crate::device::{Asked, Round};
+use crate::violation::{Broken, Holds, Invariant};
+
+impl World {
+    /// Executes the effects that followed one commit.
+    pub(super) fn execute(&mut self, device: usize, round: Round) -> Holds {
+        if round.disk_was_full {
+            self.note(format_args!("n{device} disk full"));
+        }
+        for (asked, result) in round.answers {
+            self.answered(device, asked, result)?;
+        }
+        for event in &round.events {
+            self.show(device, event)?;
+        }
+        let mut links = round.links;
+        if round.is_cut_short {
+            links.truncate(links.len() / 2);
+        }
+        let links = self.devices[device].apply_lies(links);
+        self.act(device, links)?;
+        if round.disconnects_relays {
+            self.end_calls(device);
+        }
+        if !round.is_cut_short {
+            self.act_on_relays(device, round.relays);
+        }
+        for dial in round.dials {
+            self.dial(device, dial.address);
+        }
+        for dial in round.onion_dials {
+            self.dial_over_tor(device, dial);
+        }
+        if let Some(access) = round.access {
+            self.devices[device].access = access;
+        }
+        if round.beacon {
+            self.beacon(device);
+        }
+        Ok(())
+    }
+
+    fn answered(
+        &mut self,
+        device: usize,
+        asked: Asked,
+        result: Result<Response, RequestError>,
+    ) -> Holds {
+        match (result, asked) {
+            (Ok(Response::Queued(queued)), Asked::Text { to, text }) => {
+                let id = message_id(&queued.message_id)?;
+                let (name, len) = (self.ledger.message_name(&id), text.len());
+                self.note(format_args!("n{device} writes {name} to n{to}, {len} bytes"));
+                if let Some(fate) = self.ledger.messages.get_mut(&id) {
+                    fate.accepted = true;
+                }
+            }
+            (Err(error), _) => self.note(format_args!("n{device} may not: {error}")),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn show(&mut self, device: usize, event: &NodeEvent) -> Holds {
+        match event {
+            NodeEvent::Received { message } => {
+                let id = message_id(&message.message_id)?;
+                let name = self.ledger.message_name(&id);
+                self.note(format_args!("n{device} gets {name}"));
+                let text = message.text.as_deref().filter(|_| !message.request);
+                self.ledger.shown(device, id, text)
+            }
+            NodeEvent::State { message_id: id, state, peers, .. } => {
+                let id = message_id(id)?;
+                let name = self.ledger.message_name(&id);
+                self.note(format_args!("n{device} sees {name} {state}"));
+                self.ledger.state_shown(&id, delivery_state(state, *peers)?)
+            }
+            NodeEvent::Missed { .. } => {
+                Err(Broken::new(Invariant::Works, "a committed event could not be rendered"))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+fn message_id(digits: &str) -> Result<MessageId, Broken> {
+    let bytes = HEXLOWER.decode(digits.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
+    let malformed = || Broken::new(Invariant::Works, format!("`{digits}` is not a message id"));
+    bytes.map(MessageId::from_bytes).ok_or_else(malformed)
+}
+
+fn delivery_state(state: &str, peers: Option<u32>) -> Result<DeliveryState, Broken> {
+    use protocol::DeliveryState as Shown;
+    Ok(match (Shown::parse(state), peers) {
+        (Shown::Queued, None) => DeliveryState::Queued,
+        (Shown::WaitingForKey, None) => DeliveryState::WaitingForKey,
+        (Shown::Handed, Some(peers)) => DeliveryState::Handed { peers },
+        (Shown::AtRelay, None) => DeliveryState::AtRelay,
+        (Shown::Delivered, None) => DeliveryState::Delivered,
+        (Shown::Read, None) => DeliveryState::Read,
+        (Shown::NotConfirmed, None) => DeliveryState::NotConfirmed,
+        (Shown::Cancelled, None) => DeliveryState::Cancelled,
+        _ => {
+            let seen = format!("`{state}` with {peers:?} peers is not a delivery state");
+            return Err(Broken::new(Invariant::Works, seen));
+        }
+    })
+}
