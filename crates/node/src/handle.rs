@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tortalk_engine::Asker;
+pub(crate) use tortalk_net::Phase;
+pub(crate) use tortalk_net::clock::unix_now;
 
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
@@ -15,14 +16,6 @@ use crate::links::Links;
 
 /// Events kept for a listener that is slow.
 pub(crate) const EVENTS_KEPT: usize = 1024;
-
-/// How far a node is with ending.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Phase {
-    Running,
-    Stopping,
-    Stopped,
-}
 
 /// A handle on a running node; any number of them, from any task.
 #[derive(Clone)]
@@ -212,12 +205,6 @@ impl Events {
             Err(broadcast::error::RecvError::Closed) => None,
         }
     }
-}
-
-/// Milliseconds since 1970; 0 for a clock before that.
-pub(crate) fn unix_now() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or(Duration::ZERO);
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }
 
 impl core::fmt::Debug for Handle {

@@ -13,6 +13,7 @@ use tortalk_link::LinkSelf;
 use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::entropy;
 use tortalk_model::{InstanceId, StoreId};
+use tortalk_net::egress::Outlet;
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::{Store, StoreError};
 
@@ -27,9 +28,8 @@ use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
 use crate::links::Links;
 use crate::links::listener::{First, ListenError, Listeners, Port, Reach};
 use crate::onions::Follower;
-use crate::outlet::Outlet;
 use crate::profile::Profile;
-use crate::relays::{self, Common, Dialler, OwnRelay, Relays, Times, Tls};
+use crate::relays::{self, OwnRelay, Relays};
 use crate::safety::Switch;
 use crate::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use neighbourhood::Neighbourhood;
@@ -173,13 +173,12 @@ impl Node {
                 None => Reach::Everywhere,
             };
             helpers.push(listeners.start(&links, reach).map_err(StartError::System)?);
-            let dialler = Box::new(Arc::clone(outlet));
-            relays_gone = Some(start_relays(&settings, &profile, &mut surroundings, dialler));
+            relays_gone = Some(start_relays(&settings, &profile, &mut surroundings, outlet));
             helpers.push(tokio::spawn(neighbourhood.run(Arc::clone(&links))));
             let follower = Follower {
                 onions: Arc::clone(&surroundings.onions),
                 links: Arc::clone(&links),
-                to_engine: surroundings.to_self.clone(),
+                to_engine: surroundings.to_self.clone().into(),
                 folder: profile.dir().join(TOR_FOLDER),
                 listen: listen_address(&settings),
             };
@@ -287,7 +286,8 @@ impl Parts {
             instance_id,
         };
         let outlet = Outlet::new(settings.server.safety_mode, tor_options(settings, profile.dir()));
-        let (links, gone) = Links::new(me, clock.clone(), to_engine.clone(), phase.clone(), outlet);
+        let (links, gone) =
+            Links::new(me, clock.clone(), to_engine.clone().into(), phase.clone(), outlet);
         let links = (port != 0).then_some(links);
         let safety = match &links {
             None => Switch::alone(settings),
@@ -334,22 +334,13 @@ fn start_relays(
     settings: &Settings,
     profile: &Profile,
     surroundings: &mut Surroundings,
-    dialler: Box<dyn Dialler>,
+    outlet: &Arc<Outlet>,
 ) -> mpsc::Receiver<()> {
-    let common = Arc::new(Common {
-        unreached: relays::Reasons::default(),
-        dialler,
-        ways: relays::ways(settings),
-        tls: Tls::of_this_machine(),
-        times: Times::USUAL,
-        tor_times: Times::THROUGH_TOR,
-        places: relays::Places::default(),
-        network_returns: Notify::new(),
-        settings_file: profile.dir().join(SETTINGS_FILE),
-    });
-    let (to_engine, runtime) = (surroundings.to_self.clone(), surroundings.runtime.clone());
-    let (mut relays, gone) = Relays::new(common, to_engine, runtime);
-    relays.pin(&surroundings.own_relays, &profile.dir().join(SETTINGS_FILE));
+    let (to_engine, runtime) = (surroundings.to_self.clone().into(), surroundings.runtime.clone());
+    let file = profile.dir().join(SETTINGS_FILE);
+    let (mut relays, gone) =
+        Relays::start(settings, file.clone(), Arc::clone(outlet), to_engine, runtime);
+    relays.pin(&surroundings.own_relays, &file);
     surroundings.relays = Some(relays);
     gone
 }

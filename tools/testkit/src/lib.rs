@@ -8,6 +8,7 @@
 //! - [`crash`]: what a store holds after the power went off, at every moment
 //! - [`disk`]: a disk that is full or fails
 //! - [`executable`]: programs and scripts that a test creates and then runs
+//! - [`namespace`]: runs a test in a network namespace of its own
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`started`]: programs that not every machine has; [`resident_bytes`]: what one takes
@@ -22,6 +23,7 @@ pub mod disk;
 pub mod executable;
 pub mod hex;
 mod memory;
+pub mod namespace;
 mod programs;
 mod search;
 pub mod secret_search;

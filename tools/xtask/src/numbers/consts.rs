@@ -17,6 +17,7 @@ const CRATES: &[(&str, &str)] = &[
     ("keys", "crates/keys/src/"),
     ("link", "crates/link/src/"),
     ("mesh", "crates/mesh/src/"),
+    ("net", "crates/net/src/"),
     ("node", "crates/node/src/"),
     ("relay_program", "crates/relay/src/"),
     ("rpc", "crates/rpc/src/"),

@@ -328,17 +328,17 @@ fn nothing_is_switched_off_outside_the_fuzzer() {
 #[test]
 fn connections_leave_from_one_place() {
     let dials = "fn f() { let s = TcpStream::connect(a); }\n";
-    clean(ways_out::check, &[("crates/node/src/outlet.rs", dials)]);
+    clean(ways_out::check, &[("crates/net/src/egress.rs", dials)]);
     clean(ways_out::check, &[("crates/relay/src/lib.rs", dials)]);
-    clean(ways_out::check, &[("crates/node/src/links.rs", "fn f(s: TcpStream) {}\n")]);
+    clean(ways_out::check, &[("crates/net/src/links.rs", "fn f(s: TcpStream) {}\n")]);
     let tests = "#[cfg(test)]\nmod tests {\n    fn f() { TcpStream::connect(a); }\n}\n";
-    clean(ways_out::check, &[("crates/node/src/links.rs", tests)]);
-    let links = "crates/node/src/links.rs";
-    one(ways_out::check, &[(links, dials)], "crates/node/src/links.rs:1: ", "TcpStream::connect");
+    clean(ways_out::check, &[("crates/net/src/links.rs", tests)]);
+    let links = "crates/net/src/links.rs";
+    one(ways_out::check, &[(links, dials)], "crates/net/src/links.rs:1: ", "TcpStream::connect");
     let within = "fn f() { TcpStream::connect_timeout(a, b); }\n";
-    one(ways_out::check, &[(links, within)], "crates/node/src/links.rs:1: ", "TcpStream::connect");
+    one(ways_out::check, &[(links, within)], "crates/net/src/links.rs:1: ", "TcpStream::connect");
     let asks = "use a::b;\nfn f() { lookup_host((n, p)); }\n";
-    one(ways_out::check, &[(links, asks)], "crates/node/src/links.rs:2: ", "lookup_host");
+    one(ways_out::check, &[(links, asks)], "crates/net/src/links.rs:2: ", "lookup_host");
 }
 
 #[test]

@@ -10,14 +10,15 @@ use crate::rust::is_word;
 const PLACES: &[(&str, &[&str])] = &[
     // Beacons and mDNS speak with groups on this network, by sockets that `group` opens.
     (
-        "node",
+        "discovery",
         &[
-            "crates/node/src/outlet",
-            "crates/node/src/discovery/beacon",
-            "crates/node/src/discovery/group.rs",
-            "crates/node/src/discovery/mdns.rs",
+            "crates/discovery/src/beacon",
+            "crates/discovery/src/group.rs",
+            "crates/discovery/src/mdns",
         ],
     ),
+    ("net", &["crates/net/src/egress"]),
+    ("node", &[]),
     // The doctor looks for itself, while no node runs.
     ("client", &["crates/client/src/doctor/reach.rs"]),
     ("cli", &[]),
@@ -48,7 +49,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                     let in_tests = tests.iter().any(|region| region.contains(&offset));
                     if !in_tests && begins {
                         let text =
-                            format!("`{way}` beside the outlet; connect through node::outlet");
+                            format!("`{way}` beside the outlet; connect through net::egress");
                         report.fault(path, source.line(offset), text);
                     }
                 }

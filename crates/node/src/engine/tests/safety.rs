@@ -12,7 +12,8 @@ use tortalk_tor::state::{HeldUp, Missing, State, Which};
 
 use super::*;
 use crate::control::protocol::{self, Safety, TorLine, TorState, Way, WayTo, WhichTor};
-use crate::discovery::networks::Networks;
+use crate::discovery::interfaces::{Interface, InterfaceKind};
+use crate::discovery::networks::{Attached, Gateway, Networks};
 use crate::relays::own_relays;
 use crate::safety::{Shown, Wanted};
 
@@ -254,12 +255,26 @@ fn networks_and_the_own_service_are_said_as_they_are() {
     assert_eq!(safety.onion_service, protocol::OnionServiceState::Up);
 }
 
+/// A host that is on one network, through `wlan0`.
+fn one_network(has_gateway: bool) -> Networks {
+    let (name, ip) = ("wlan0".to_owned(), [192, 168, 1, 20].into());
+    let wlan0 = Interface { name, index: 3, ip, prefix_len: 24, kind: InterfaceKind::Network };
+    let mut attached = Attached::default();
+    if has_gateway {
+        let address = tortalk_settings::LinkAddress::new(&[2, 0, 0, 0, 0, 1]).unwrap();
+        attached.gateway = Gateway::At(address);
+    }
+    let networks = Networks::new(true, &[]);
+    networks.see(Some(vec![wlan0]), Some([(3, attached)].into()));
+    networks
+}
+
 #[test]
 fn a_network_is_trusted_at_once_and_at_the_next_start() {
     let trust = |yes| Request::Trust { interface: "wlan0".into(), yes };
     let mut bench = Bench::new();
     assert_eq!(bench.ask(trust(true)).unwrap_err().kind, protocol::ErrorKind::Offline);
-    bench.driver().around.networks = Some(Networks::with_one(true));
+    bench.driver().around.networks = Some(one_network(true));
     let kept = |bench: &Bench| {
         let file = bench.node.engine.driver().profile.dir().join(SETTINGS_FILE);
         let networks = Settings::load(&file).unwrap().network.trusted;
@@ -282,7 +297,7 @@ fn a_network_is_trusted_at_once_and_at_the_next_start() {
 #[test]
 fn a_network_without_a_gateway_does_not_get_into_the_settings() {
     let mut bench = Bench::new();
-    bench.driver().around.networks = Some(Networks::with_one(false));
+    bench.driver().around.networks = Some(one_network(false));
     let safety = bench.safety(Request::Trust { interface: "wlan0".into(), yes: true });
     assert!(safety.networks[0].trusted);
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);

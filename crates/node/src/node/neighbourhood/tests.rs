@@ -1,14 +1,13 @@
 use tempfile::TempDir;
 use tortalk_model::UnixMillis;
+use tortalk_testkit::namespace;
 
+use super::*;
 use crate::control::protocol::{Request, Response};
 use crate::discovery::DiscoveryEvent;
 use crate::discovery::beacon::{BeaconSender, Beacons};
-use crate::discovery::namespace;
 use crate::profile::{self, Argon2Cost, NewProfile};
 use crate::{Node, NodeOptions};
-
-use super::*;
 
 /// Nothing here takes longer, also on a machine that is busy.
 const DEADLINE: Duration = Duration::from_secs(30);
@@ -55,7 +54,8 @@ fn nobody_knows_a_node_again_by_its_beacons_on_another_network() {
     if !namespace::is_inside() {
         return namespace::run(NAME);
     }
-    let all = namespace::interfaces();
+    namespace::wait_until_up();
+    let all = tortalk_discovery::interfaces::all().expect("interfaces");
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().unwrap();
     runtime.block_on(async {
         let far: Vec<_> = all.into_iter().filter(|one| one.name == "ta1").collect();

@@ -1,0 +1,272 @@
+//! Hello beacons over UDP multicast (spec/discovery.md).
+//!
+//! One socket per IPv4 address and one per interface with IPv6, so that each
+//! packet is known to come from the network of that socket. Sending is a plain
+//! system call that does not wait and can be made from any thread.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::net::{IpAddr, SocketAddr, UdpSocket};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
+
+use tokio::sync::{mpsc, watch};
+use tokio::task::JoinHandle;
+use tortalk_mesh::Instances;
+use tortalk_model::InstanceId;
+use tortalk_model::limits::BEACON_BYTES_MAX;
+use tortalk_wire::{BEACON_VERSION, Beacon};
+
+use super::DiscoveryEvent;
+pub use super::group::Groups;
+use super::group::{RETRY_AFTER, SocketKey, Task, keep_in_step};
+use super::interfaces::Usable;
+use budget::SourceBudget;
+pub use counts::BeaconCount;
+use counts::Counts;
+
+mod budget;
+mod counts;
+pub mod probe;
+
+/// Sends beacons on every interface that is in use at the moment.
+#[derive(Debug, Clone)]
+pub struct BeaconSender(Arc<Shared>);
+
+#[derive(Debug)]
+struct Shared {
+    said: Mutex<Said>,
+    groups: Groups,
+    sockets: Mutex<BTreeMap<SocketKey, UdpSocket>>,
+    counts: Counts,
+}
+
+/// What a beacon says.
+#[derive(Debug)]
+struct Said {
+    tcp_port: u16,
+    instances: Instances,
+}
+
+impl Said {
+    fn datagram(&self) -> Vec<u8> {
+        let instance = self.instances.now();
+        // req: DSC-01
+        let beacon = Beacon { version: BEACON_VERSION, port: self.tcp_port, instance };
+        beacon.encode()
+    }
+}
+
+impl BeaconSender {
+    /// A sender without sockets; [`Beacons`] brings them.
+    pub fn new(tcp_port: u16, instance_id: InstanceId, groups: Groups) -> Self {
+        let said = Said { tcp_port, instances: Instances::begin(instance_id) };
+        Self(Arc::new(Shared {
+            said: Mutex::new(said),
+            groups,
+            sockets: Mutex::default(),
+            counts: Counts::default(),
+        }))
+    }
+
+    /// Sends one beacon on every socket and says on how many it went out.
+    ///
+    /// It never waits. An interface that cannot send at this moment is left out:
+    /// the next beacon comes soon.
+    pub fn send(&self) -> usize {
+        let shared = &self.0;
+        let datagram = shared.said().datagram();
+        let mut sent = 0;
+        for (key, socket) in shared.sockets().iter() {
+            match socket.send_to(&datagram, key.group(&shared.groups)) {
+                Ok(_) => {
+                    sent += 1;
+                    shared.counts.sent(key);
+                }
+                Err(error) => {
+                    shared.counts.failed(key);
+                    tracing::debug!(?key, %error, "no beacon on this interface");
+                }
+            }
+        }
+        sent
+    }
+
+    /// Says another instance from now on. Beacons that come back with a former one are known for
+    /// our own.
+    pub fn rename(&self, instance_id: InstanceId) {
+        self.0.said().instances.renew(instance_id);
+    }
+
+    /// What went out and came in on each socket, gone ones left out.
+    pub fn counts(&self) -> Vec<BeaconCount> {
+        let keys: Vec<SocketKey> = self.0.sockets().keys().cloned().collect();
+        keys.iter().map(|key| self.0.counts.of(key)).collect()
+    }
+}
+
+impl Shared {
+    fn said(&self) -> MutexGuard<'_, Said> {
+        self.said.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn sockets(&self) -> MutexGuard<'_, BTreeMap<SocketKey, UdpSocket>> {
+        self.sockets.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Keeps a [`BeaconSender`]'s sockets in step with the interfaces and reports
+/// what they hear. Dropping it closes them all.
+#[derive(Debug)]
+pub struct Beacons {
+    sender: BeaconSender,
+    task: JoinHandle<()>,
+}
+
+impl Beacons {
+    /// Opens sockets on `interfaces` and follows them.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime with timers and sockets.
+    pub fn start(
+        sender: BeaconSender,
+        interfaces: watch::Receiver<Usable>,
+        events: mpsc::Sender<DiscoveryEvent>,
+    ) -> Self {
+        let follower = Follower {
+            shared: Arc::clone(&sender.0),
+            budget: Arc::default(),
+            events,
+            listeners: BTreeMap::new(),
+        };
+        Self { sender, task: tokio::spawn(follower.run(interfaces)) }
+    }
+}
+
+impl Drop for Beacons {
+    fn drop(&mut self) {
+        self.task.abort();
+        self.sender.0.sockets().clear();
+    }
+}
+
+/// The task that opens and closes sockets.
+struct Follower {
+    shared: Arc<Shared>,
+    budget: Arc<Mutex<SourceBudget>>,
+    events: mpsc::Sender<DiscoveryEvent>,
+    listeners: BTreeMap<SocketKey, Task>,
+}
+
+impl Follower {
+    async fn run(mut self, interfaces: watch::Receiver<Usable>) {
+        keep_in_step(interfaces, |wanted| self.follow(wanted)).await;
+    }
+
+    /// Closes what is not wanted, opens what is missing; whether all are open.
+    // req: DSC-13
+    fn follow(&mut self, wanted: &[SocketKey]) -> bool {
+        self.listeners.retain(|key, _| wanted.contains(key));
+        self.shared.sockets().retain(|key, _| self.listeners.contains_key(key));
+        let (mut complete, mut gained) = (true, false);
+        for key in wanted {
+            if self.listeners.contains_key(key) {
+                continue;
+            }
+            match self.open(key) {
+                Ok(()) => gained = true,
+                Err(error) => {
+                    tracing::debug!(?key, %error, "no beacons on this interface for now");
+                    complete = false;
+                }
+            }
+        }
+        if gained {
+            tell(&self.events, DiscoveryEvent::AddressUp);
+        }
+        complete
+    }
+
+    fn open(&mut self, key: &SocketKey) -> io::Result<()> {
+        let sending = key.open(&self.shared.groups)?;
+        let hearing = tokio::net::UdpSocket::from_std(sending.try_clone()?)?;
+        let listener = Task::spawn(listen(
+            hearing,
+            key.clone(),
+            Arc::clone(&self.shared),
+            Arc::clone(&self.budget),
+            self.events.clone(),
+        ));
+        self.listeners.insert(key.clone(), listener);
+        self.shared.sockets().insert(key.clone(), sending);
+        Ok(())
+    }
+}
+
+/// Reports the beacons of one socket until it is aborted.
+async fn listen(
+    socket: tokio::net::UdpSocket,
+    key: SocketKey,
+    shared: Arc<Shared>,
+    budget: Arc<Mutex<SourceBudget>>,
+    events: mpsc::Sender<DiscoveryEvent>,
+) {
+    // One byte more than a beacon may have: what fills it is too long.
+    let mut buffer = [0; BEACON_BYTES_MAX + 1];
+    loop {
+        match socket.recv_from(&mut buffer).await {
+            Ok((len, source)) => {
+                let admit = |ip| {
+                    let mut budget = budget.lock().unwrap_or_else(PoisonError::into_inner);
+                    budget.admit(ip, Instant::now())
+                };
+                let is_own = |instance| shared.said().instances.is_own(instance);
+                if let Some(event) = heard(&buffer[..len], source, &key, is_own, admit) {
+                    shared.counts.heard(&key);
+                    tell(&events, event);
+                }
+            }
+            Err(error) => {
+                tracing::debug!(?key, %error, "a beacon socket failed");
+                tokio::time::sleep(RETRY_AFTER).await;
+            }
+        }
+    }
+}
+
+/// Checks one datagram, the cheap checks first.
+fn heard(
+    datagram: &[u8],
+    source: SocketAddr,
+    key: &SocketKey,
+    is_own: impl FnOnce(InstanceId) -> bool,
+    admit: impl FnOnce(IpAddr) -> bool,
+) -> Option<DiscoveryEvent> {
+    // req: DSC-18
+    if !key.is_on_link(&source) {
+        return None;
+    }
+    // req: DSC-21
+    if !admit(source.ip()) {
+        return None;
+    }
+    let beacon = Beacon::decode(datagram).ok()?;
+    // req: DSC-16
+    let mut address = source;
+    address.set_port(beacon.port);
+    // req: DSC-17
+    if is_own(beacon.instance) {
+        return None;
+    }
+    Some(DiscoveryEvent::Heard { address, instance_id: beacon.instance })
+}
+
+/// Reports a hint; a full channel loses it, and it will come again.
+pub(crate) fn tell(events: &mpsc::Sender<DiscoveryEvent>, event: DiscoveryEvent) {
+    if let Err(error) = events.try_send(event) {
+        tracing::debug!(%error, "a hint was dropped");
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,371 @@
+//! Which networks this machine is on, and which of them the user trusts (spec/tor.md).
+//!
+//! A network is known by the link-layer address of its gateway. The system is asked what
+//! it knows of it; nothing is sent to find out, so that a network where nobody has spoken
+//! with the gateway yet is not trusted yet.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::net::IpAddr;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use tokio::sync::watch;
+use tortalk_api::protocol::NetworkLine;
+use tortalk_settings::{LinkAddress, TRUSTED_MAX, TrustedNetwork};
+
+use super::interfaces::{Interface, InterfaceKind, Usable};
+use moves::{Moves, Place};
+
+#[cfg(not(target_os = "linux"))]
+mod elsewhere;
+#[cfg(target_os = "linux")]
+mod linux;
+mod moves;
+
+#[cfg(not(target_os = "linux"))]
+pub(crate) use elsewhere::{Changes, look};
+#[cfg(target_os = "linux")]
+pub(crate) use linux::{Changes, look};
+
+/// A network that this machine is on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Network {
+    /// The system's name for the interface that leads to it.
+    pub interface: String,
+    /// `None` while it is not known which network it is: its gateway has not been spoken with.
+    pub identity: Option<Identity>,
+    /// Whether the user trusts it.
+    pub trusted: bool,
+}
+
+impl From<&Network> for NetworkLine {
+    fn from(network: &Network) -> Self {
+        Self {
+            interface: network.interface.clone(),
+            identity: network.identity.as_ref().map(ToString::to_string).unwrap_or_default(),
+            trusted: network.trusted,
+        }
+    }
+}
+
+/// What tells a network from others.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Identity {
+    /// The interface and its gateway.
+    Gateway(TrustedNetwork),
+    /// The on-link prefixes, where there is no gateway: another network may have the same.
+    Prefixes(BTreeSet<(IpAddr, u8)>),
+}
+
+impl fmt::Display for Identity {
+    /// Without the interface.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Gateway(network) => network.gateway.fmt(f),
+            Self::Prefixes(prefixes) => {
+                for (i, (ip, len)) in prefixes.iter().enumerate() {
+                    write!(f, "{}{ip}/{len}", if i == 0 { "" } else { ", " })?;
+                }
+                Ok(())
+            }
+        }
+    }
+}
+
+/// What the system says of the network on an interface.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub struct Attached {
+    /// The gateway of its default route.
+    pub gateway: Gateway,
+    /// How often the interface has gone down, where the system counts that.
+    pub downs: Option<u32>,
+}
+
+/// The gateway of the default route through an interface.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub enum Gateway {
+    /// The interface has no default route.
+    #[default]
+    None,
+    /// There is one, and its link-layer address is not known.
+    Unknown,
+    /// The gateway has this link-layer address.
+    At(LinkAddress),
+}
+
+/// Why a network is not trusted, or still is.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum TrustError {
+    /// No such interface is up, or it is loopback.
+    #[error("`{interface}` is on no network: {}", others(there))]
+    NoNetwork {
+        /// What was looked for.
+        interface: String,
+        /// Those that are on one.
+        there: Vec<String>,
+    },
+    /// The gateway's link-layer address is not known.
+    #[error(
+        "it is not known yet which network `{interface}` is on: its router has not answered; try \
+         again when something on the internet was reached"
+    )]
+    NotKnownYet {
+        /// The interface.
+        interface: String,
+    },
+    /// No more networks can be trusted.
+    #[error(
+        "{TRUSTED_MAX} networks are trusted already: take one out of `trusted` in settings.toml"
+    )]
+    TooMany,
+}
+
+fn others(there: &[String]) -> String {
+    match there {
+        [] => "connect it to one".to_owned(),
+        there => format!("name one of {}", there.join(", ")),
+    }
+}
+
+/// The networks that this machine is on and the interfaces that may be used there. All
+/// clones are one.
+#[derive(Debug, Clone)]
+pub struct Networks(Arc<Shared>);
+
+#[derive(Debug)]
+struct Shared {
+    state: Mutex<State>,
+    usable: watch::Sender<Usable>,
+    networks: watch::Sender<Vec<Network>>,
+    /// How often the machine has moved.
+    moved: watch::Sender<u64>,
+}
+
+/// What was seen last, and what the user wants.
+#[derive(Debug, Default)]
+struct State {
+    safety: bool,
+    chosen: Vec<Interface>,
+    /// By the number of the interface; `None` where the system did not tell.
+    attached: Option<BTreeMap<u32, Attached>>,
+    marked: BTreeSet<TrustedNetwork>,
+    /// Networks without a gateway.
+    for_now: Vec<ForNow>,
+    moves: Moves,
+    /// Lists of usable interfaces that somebody may still have, the last one at the end.
+    lists: Vec<watch::Sender<()>>,
+}
+
+/// A network that is trusted until its interface goes down.
+#[derive(Debug)]
+struct ForNow {
+    index: u32,
+    downs: Option<u32>,
+    identity: Identity,
+}
+
+impl Networks {
+    /// Starts with no networks; [`Networks::see`] supplies them.
+    pub fn new(safety: bool, trusted: &[TrustedNetwork]) -> Self {
+        let marked = trusted.iter().cloned().collect();
+        let state = State { safety, marked, ..State::default() };
+        let usable = watch::channel(state.usable()).0; // Empty: nobody opens anything by it.
+        let networks = watch::channel(Vec::new()).0;
+        let moved = watch::channel(0).0;
+        Self(Arc::new(Shared { state: Mutex::new(state), usable, networks, moved }))
+    }
+
+    /// The interfaces that may be used, now and after each change.
+    pub fn usable(&self) -> watch::Receiver<Usable> {
+        self.0.usable.subscribe()
+    }
+
+    /// The networks that this machine is on, now and after each change.
+    pub fn list(&self) -> watch::Receiver<Vec<Network>> {
+        self.0.networks.subscribe()
+    }
+
+    /// Changes when none of the networks is there any more that this machine was on. Who follows
+    /// this too is told of it before the interfaces of the next ones can be used.
+    pub fn moves(&self) -> watch::Receiver<u64> {
+        self.0.moved.subscribe()
+    }
+
+    /// Trusts the network that an interface is on now, or trusts it no more. It holds when
+    /// this returns.
+    ///
+    /// Returns what is to be kept in the settings, or taken out of them; `None` for a network
+    /// without a gateway, which is trusted for as long as its interface stays up.
+    ///
+    /// # Errors
+    /// See [`TrustError`].
+    pub fn trust(
+        &self,
+        interface: &str,
+        trusted: bool,
+    ) -> Result<Option<TrustedNetwork>, TrustError> {
+        self.change(|state| state.trust(interface, trusted))
+    }
+
+    /// Whether Safety's rules hold from now on.
+    pub(crate) fn be_safe(&self, safety: bool) {
+        self.change(|state| state.safety = safety);
+    }
+
+    /// Takes what the system says now.
+    pub fn see(&self, chosen: Option<Vec<Interface>>, attached: Option<BTreeMap<u32, Attached>>) {
+        self.change(|state| {
+            state.see(chosen, attached);
+            let places = state.places();
+            if state.moves.see(places) {
+                self.0.moved.send_modify(|moves| *moves += 1);
+            }
+        });
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        let mut state = self.0.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let changed = change(&mut state);
+        // Under the lock: what is told last is what holds.
+        let mut usable = state.usable();
+        self.0.usable.send_if_modified(|old| {
+            if *old == usable {
+                return false;
+            }
+            state.lists.retain(|list| list.receiver_count() > 0);
+            let list = usable.after(state.lists.clone());
+            state.lists.push(list);
+            *old = core::mem::take(&mut usable);
+            true
+        });
+        let networks = state.networks();
+        self.0.networks.send_if_modified(|old| {
+            let changed = *old != networks;
+            *old = networks;
+            changed
+        });
+        changed
+    }
+}
+
+impl State {
+    fn see(&mut self, chosen: Option<Vec<Interface>>, attached: Option<BTreeMap<u32, Attached>>) {
+        if let Some(chosen) = chosen {
+            self.chosen = chosen;
+        }
+        self.attached = attached;
+        let Some(attached) = &self.attached else { return };
+        self.for_now.retain(|network| {
+            let is_up = self.chosen.iter().any(|interface| interface.index == network.index);
+            let downs = attached.get(&network.index).and_then(|attached| attached.downs);
+            // req: TOR-55
+            if !is_up || downs != network.downs {
+                return false;
+            }
+            true
+        });
+    }
+
+    fn usable(&self) -> Usable {
+        if !self.safety {
+            return self.chosen.clone().into();
+        }
+        Usable::with_safety(self.chosen.clone(), |interface| self.is_trusted(interface.index))
+    }
+
+    fn networks(&self) -> Vec<Network> {
+        let others = self.chosen.iter().filter(|found| found.kind != InterfaceKind::Loopback);
+        let others: BTreeMap<u32, &str> =
+            others.map(|found| (found.index, found.name.as_str())).collect();
+        let network = |(index, interface): (u32, &str)| Network {
+            interface: interface.to_owned(),
+            identity: self.identity(index),
+            trusted: self.is_trusted(index),
+        };
+        others.into_iter().map(network).collect()
+    }
+
+    /// Where the machine is, by all interfaces that may be used but loopback.
+    fn places(&self) -> BTreeMap<u32, Place> {
+        let mut places = BTreeMap::<u32, Place>::new();
+        for found in self.chosen.iter().filter(|found| found.kind != InterfaceKind::Loopback) {
+            places.entry(found.index).or_default().ips.insert(found.ip);
+        }
+        for (index, place) in &mut places {
+            place.identity = self.identity(*index);
+            let attached = self.attached.as_ref().and_then(|all| all.get(index));
+            place.downs = attached.and_then(|attached| attached.downs);
+        }
+        places
+    }
+
+    fn identity(&self, index: u32) -> Option<Identity> {
+        let attached = self.attached.as_ref()?.get(&index)?;
+        let here = || self.chosen.iter().filter(|interface| interface.index == index);
+        let interface = here().next()?.name.clone();
+        match &attached.gateway {
+            Gateway::Unknown => None,
+            Gateway::At(gateway) => {
+                let gateway = gateway.clone();
+                Some(Identity::Gateway(TrustedNetwork { interface, gateway }))
+            }
+            Gateway::None => Some(Identity::Prefixes(here().map(Interface::network).collect())),
+        }
+    }
+
+    fn is_trusted(&self, index: u32) -> bool {
+        let Some(identity) = self.identity(index) else { return false };
+        let is_marked = match &identity {
+            Identity::Gateway(network) => self.marked.contains(network),
+            Identity::Prefixes(_) => {
+                self.for_now.iter().any(|one| one.index == index && one.identity == identity)
+            }
+        };
+        // req: TOR-13
+        if !is_marked {
+            return false;
+        }
+        true
+    }
+
+    fn trust(&mut self, name: &str, trusted: bool) -> Result<Option<TrustedNetwork>, TrustError> {
+        let networks = self.networks();
+        if !networks.iter().any(|network| network.interface == name) {
+            let there = networks.into_iter().map(|network| network.interface).collect();
+            return Err(TrustError::NoNetwork { interface: name.to_owned(), there });
+        }
+        let index = self.chosen.iter().find(|found| found.name == name).map(|found| found.index);
+        let known = index.and_then(|index| Some((index, self.identity(index)?)));
+        let Some((index, identity)) = known else {
+            return Err(TrustError::NotKnownYet { interface: name.to_owned() });
+        };
+        match identity {
+            Identity::Gateway(network) if !trusted => {
+                self.marked.remove(&network);
+                Ok(Some(network))
+            }
+            Identity::Gateway(network) => {
+                if self.marked.len() >= TRUSTED_MAX && !self.marked.contains(&network) {
+                    return Err(TrustError::TooMany);
+                }
+                self.marked.insert(network.clone());
+                Ok(Some(network))
+            }
+            Identity::Prefixes(_) => {
+                self.for_now.retain(|one| one.index != index);
+                if trusted {
+                    let attached = self.attached.as_ref().and_then(|all| all.get(&index));
+                    let downs = attached.and_then(|attached| attached.downs);
+                    self.for_now.push(ForNow { index, downs, identity });
+                }
+                Ok(None)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

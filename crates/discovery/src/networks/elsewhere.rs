@@ -1,0 +1,36 @@
+//! Systems that are not asked for their gateways.
+//!
+//! There every network is known by its prefixes alone, and trusted for as long as its
+//! interface stays up.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::sync::Once;
+
+use super::Attached;
+
+/// What the system says of the networks on these interfaces.
+pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached>> {
+    static SAID: Once = Once::new();
+    SAID.call_once(|| {
+        tracing::info!(
+            "on this system networks are told apart by their addresses alone: none stays trusted \
+             when its interface goes down"
+        );
+    });
+    Ok(indices.iter().map(|&index| (index, Attached::default())).collect())
+}
+
+/// Nothing tells of changes here.
+#[derive(Debug)]
+pub(crate) enum Changes {}
+
+impl Changes {
+    pub(crate) fn start() -> io::Result<Self> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
+    pub(crate) async fn next(&mut self) -> io::Result<()> {
+        match *self {}
+    }
+}

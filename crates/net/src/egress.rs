@@ -1,0 +1,451 @@
+//! The one place where connections leave this machine from.
+//!
+//! Everything that connects asks here: with Safety off it is dialled as it is, with
+//! Safety on only what is on a trusted network is, and all else goes through Tor or
+//! nowhere (spec/tor.md, section 3). No other file of this crate resolves a name or opens
+//! a TCP connection; `cargo xtask tidy` sees to that.
+//!
+//! Switching Safety on while the node runs takes three steps: the rules hold, so nothing
+//! new begins that they forbid; what is open and forbidden ends, without another packet;
+//! then, and not before, Safety is on.
+
+mod direct;
+mod guarded;
+mod happy_eyeballs;
+mod leases;
+mod status;
+mod tor_use;
+
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::sync::{Arc, OnceLock};
+
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::net::TcpStream;
+use tokio::sync::watch;
+use tortalk_api::protocol::NetworkLine;
+use tortalk_discovery::interfaces::{self, Usable};
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_tor::socks::{ConnectError, Credentials, Destination};
+use tortalk_tor::{Options, Tor, onion_name, socks};
+use zeroize::Zeroizing;
+
+pub(crate) use direct::cut;
+use direct::{Direct, Rules};
+pub(crate) use guarded::{Guard, Guarded};
+pub(crate) use leases::Lease;
+use leases::{Ends, Leases};
+use status::Notes;
+use tor_use::TorShown;
+
+/// The one name that is never resolved.
+pub(crate) const LOCALHOST: &str = "localhost";
+/// Addresses of one name that are tried.
+const ADDRESSES_MAX: usize = 8;
+
+/// Bytes both ways.
+pub(crate) trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
+
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> Duplex for T {}
+
+pub(crate) type Stream = Box<dyn Duplex>;
+
+/// How far Safety is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Safety {
+    Off,
+    /// Its rules hold; what they forbid is still being closed.
+    Closing,
+    On,
+}
+
+/// How a destination is reached as things stand.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Route {
+    Direct,
+    Tor,
+    /// An onion service, while this node is not to use Tor.
+    Nowhere,
+}
+
+/// Where a link goes.
+pub(crate) struct Connected {
+    pub(crate) stream: socks::Stream,
+    /// Held as long as the stream is; `None` for one through Tor.
+    pub(crate) lease: Option<Lease>,
+}
+
+/// Opens every outbound connection, directly or through Tor, as Safety requires.
+pub struct Outlet {
+    /// Whether the rules of Safety hold.
+    strict: watch::Sender<bool>,
+    safety: watch::Sender<Safety>,
+    /// Interfaces that may be used as things stand.
+    usable: OnceLock<watch::Receiver<Usable>>,
+    leases: Leases,
+    /// The options with which the next Tor is started.
+    options: watch::Sender<Options>,
+    /// Whether a relay of the user's own is an onion service.
+    onion_relay: watch::Sender<bool>,
+    tor: watch::Sender<Option<Tor>>,
+    tor_shown: watch::Sender<TorShown>,
+    circuits: watch::Sender<u64>,
+    /// Those that this machine is on.
+    networks: watch::Sender<Vec<NetworkLine>>,
+    notes: watch::Sender<Notes>,
+}
+
+impl Outlet {
+    /// With Safety as the settings have it: nothing is open yet, so it is on at once.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime.
+    pub fn new(safety: bool, options: Options) -> Arc<Self> {
+        let outlet = Arc::new(Self {
+            strict: watch::channel(safety).0,
+            safety: watch::channel(if safety { Safety::On } else { Safety::Off }).0,
+            usable: OnceLock::new(),
+            leases: Leases::default(),
+            options: watch::channel(options).0,
+            onion_relay: watch::channel(false).0,
+            tor: watch::channel(None).0,
+            tor_shown: watch::channel(TorShown::default()).0,
+            circuits: watch::channel(0).0,
+            networks: watch::channel(Vec::new()).0,
+            notes: watch::channel(Notes::default()).0,
+        });
+        tokio::spawn(Arc::clone(&outlet).tell_tor_state());
+        outlet
+    }
+
+    /// Whether the rules of Safety hold, now and after each change.
+    pub fn strict(&self) -> watch::Receiver<bool> {
+        self.strict.subscribe()
+    }
+
+    /// How far Safety is, now and after each change.
+    pub(crate) fn safety(&self) -> watch::Receiver<Safety> {
+        self.safety.subscribe()
+    }
+
+    /// The interfaces that may be used, from now on.
+    pub fn follow(&self, usable: watch::Receiver<Usable>) {
+        self.usable.get_or_init(|| usable);
+    }
+
+    /// The interfaces that may be used; `None` before they are known.
+    pub fn usable(&self) -> Option<watch::Receiver<Usable>> {
+        self.usable.get().cloned()
+    }
+
+    /// The addresses that a host written as an IP address means on the networks that may be
+    /// used; `None` for a name.
+    pub fn meant_by(&self, host: &str, port: u16) -> Option<Vec<SocketAddr>> {
+        let usable = self.usable.get().map(|usable| usable.borrow().clone());
+        interfaces::meant_by(host, port, &usable.unwrap_or_default())
+    }
+
+    /// Whether an address is on one of the networks that this machine is in.
+    pub fn is_near(&self, address: &SocketAddr) -> bool {
+        address.ip().to_canonical().is_loopback() || self.is_usable(address)
+    }
+
+    fn has_network(&self) -> bool {
+        self.usable.get().is_some()
+    }
+
+    /// Whether a node at this address is reached through Tor.
+    pub fn is_far(&self, address: &SocketAddr) -> bool {
+        self.is_strict() && !self.is_near(address)
+    }
+
+    /// Switches Safety off, or on: then it returns when everything is closed that may not be
+    /// open, and Safety is shown as on from that moment.
+    pub(crate) async fn switch(self: &Arc<Self>, on: bool) {
+        if !on {
+            // Not shown as on for a moment longer than its rules hold.
+            self.safety.send_replace(Safety::Off);
+            self.strict.send_replace(false);
+            self.look_after_tor();
+            return;
+        }
+        self.strict.send_replace(true);
+        self.safety.send_if_modified(|safety| {
+            let changes = *safety == Safety::Off;
+            if changes {
+                *safety = Safety::Closing;
+            }
+            changes
+        });
+        self.look_after_tor();
+        self.wait_for_strict_interfaces().await;
+        // req: TOR-08
+        self.leases.wait_until_none(|ends| !self.allows(ends)).await;
+        self.safety.send_if_modified(|safety| {
+            // It may have been switched off meanwhile.
+            let closed = *safety == Safety::Closing;
+            if closed {
+                *safety = Safety::On;
+            }
+            closed
+        });
+    }
+
+    /// Returns when what may be used is what Safety lets be used, and nobody is looked for
+    /// elsewhere; or when Safety is off again.
+    async fn wait_for_strict_interfaces(&self) {
+        let Some(mut usable) = self.usable() else { return };
+        let mut strict = self.strict();
+        let silent = async {
+            let now = usable.wait_for(Usable::is_strict).await.map(|now| now.clone());
+            // Without discovery nobody is looked for.
+            if let Ok(now) = now {
+                now.others_gone().await;
+            }
+        };
+        tokio::select! {
+            () = silent => {}
+            _ = strict.wait_for(|strict| !strict) => {}
+        }
+    }
+
+    fn is_strict(&self) -> bool {
+        *self.strict.borrow()
+    }
+
+    fn is_usable(&self, address: &SocketAddr) -> bool {
+        self.usable.get().is_some_and(|usable| usable.borrow().is_local(address))
+    }
+
+    /// Whether the rules let a direct connection be.
+    // req: TOR-01
+    fn allows(&self, ends: &Ends) -> bool {
+        if !self.is_strict() {
+            return true;
+        }
+        match ends {
+            Ends::Resolver | Ends::Listener => false,
+            Ends::Addresses { remote, .. } if remote.ip().to_canonical().is_loopback() => true,
+            Ends::Addresses { local, remote } => {
+                let usable = self.usable.get().map(|usable| usable.borrow());
+                let is_ours = |ip: &IpAddr| {
+                    usable.as_ref().is_some_and(|all| all.iter().any(|i| i.ip == ip.to_canonical()))
+                };
+                local.as_ref().is_none_or(is_ours) && self.is_usable(remote)
+            }
+        }
+    }
+
+    /// How a relay is reached.
+    pub(crate) fn route(&self, authority: &Authority) -> Route {
+        if let RelayHost::Onion(_) = authority.host() {
+            let uses_tor = self.is_strict() || *self.onion_relay.borrow();
+            return if uses_tor { Route::Tor } else { Route::Nowhere };
+        }
+        if !self.is_strict() || self.is_local(authority) { Route::Direct } else { Route::Tor }
+    }
+
+    /// Whether a host is on a network of this machine's, without anybody being asked.
+    fn is_local(&self, authority: &Authority) -> bool {
+        let RelayHost::Name(name) = authority.host() else { return false };
+        let is_near = |ip| self.is_near(&SocketAddr::new(ip, authority.port()));
+        name == LOCALHOST || name.parse().is_ok_and(is_near)
+    }
+
+    /// Connects with a relay, directly or through Tor. The stream ends by itself when the
+    /// rules do not let it be any more.
+    ///
+    /// # Errors
+    /// `Unsupported` where nothing may be dialled.
+    // req: TOR-04
+    pub(crate) async fn connect(
+        self: &Arc<Self>,
+        authority: &Authority,
+        credentials: &Credentials,
+    ) -> io::Result<Stream> {
+        let route = self.route(authority);
+        let connected = self.connect_on(route, authority, credentials).await;
+        if connected.is_ok() {
+            self.note_way(authority, route);
+        }
+        connected
+    }
+
+    async fn connect_on(
+        self: &Arc<Self>,
+        route: Route,
+        authority: &Authority,
+        credentials: &Credentials,
+    ) -> io::Result<Stream> {
+        match route {
+            Route::Nowhere => {
+                tracing::info!("a relay is an onion service: it is reached through Tor only");
+                Err(io::ErrorKind::Unsupported.into())
+            }
+            Route::Tor => {
+                let host = match authority.host() {
+                    RelayHost::Onion(public) => onion_name::of_key(public),
+                    RelayHost::Name(name) => name.clone(),
+                };
+                let to = Destination { host, port: authority.port() };
+                Ok(Box::new(self.connect_through_tor(&to, credentials).await?))
+            }
+            Route::Direct => {
+                let addresses = self.resolve(authority).await?;
+                let connect = |address| self.connect_directly(address);
+                let (stream, lease) = happy_eyeballs::first_of(addresses, connect).await?;
+                Ok(Box::new(Direct::new(stream, Rules::new(lease))))
+            }
+        }
+    }
+
+    /// Connects with a node at an address: through Tor where it is far and Safety is on.
+    ///
+    /// # Errors
+    /// Of the connection.
+    pub(crate) async fn connect_link(
+        self: &Arc<Self>,
+        address: SocketAddr,
+    ) -> io::Result<Connected> {
+        if self.is_far(&address) {
+            let to = Destination { host: address.ip().to_string(), port: address.port() };
+            let stream = self.connect_through_tor(&to, &Credentials::draw()).await?;
+            return Ok(Connected { stream, lease: None });
+        }
+        let (stream, lease) = self.connect_directly(address).await?;
+        Ok(Connected { stream: socks::Stream::Tcp(stream), lease: Some(lease) })
+    }
+
+    async fn connect_through_tor(
+        &self,
+        to: &Destination,
+        credentials: &Credentials,
+    ) -> io::Result<socks::Stream> {
+        let connected = match self.tor_now() {
+            Some(tor) => tor.connect(to, credentials).await,
+            None => Err(ConnectError::NoTor),
+        };
+        connected.map_err(|error| {
+            self.note_error(&error);
+            io::Error::new(kind_of(&error), error)
+        })
+    }
+
+    /// Connects with a contact's onion service.
+    ///
+    /// # Errors
+    /// Of Tor.
+    pub(crate) async fn connect_onion(
+        &self,
+        public: &[u8; 32],
+        port: u16,
+        client_secret: &Zeroizing<[u8; 32]>,
+    ) -> Result<socks::Stream, ConnectError> {
+        let tor = self.tor_now().ok_or(ConnectError::NoTor)?;
+        let to = Destination { host: onion_name::of_key(public), port };
+        tor.connect_as(&to, &Credentials::draw(), client_secret).await
+    }
+
+    /// A place for a connection that came in; `None` where the rules do not let it be.
+    pub(crate) fn admit(self: &Arc<Self>, stream: &TcpStream, remote: SocketAddr) -> Option<Lease> {
+        let local = stream.local_addr().ok()?.ip().to_canonical();
+        let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
+        // req: TOR-11
+        self.lease(Ends::Addresses { local: Some(local), remote })
+    }
+
+    /// A place for a socket that listens on every interface there is.
+    pub(crate) fn listen(self: &Arc<Self>) -> Option<Lease> {
+        self.lease(Ends::Listener)
+    }
+
+    fn lease(self: &Arc<Self>, ends: Ends) -> Option<Lease> {
+        let lease = Lease::new(Arc::clone(self), ends);
+        // After it is entered: whoever switches over sees it, or it sees that.
+        self.allows(lease.ends()).then_some(lease)
+    }
+
+    async fn connect_directly(
+        self: &Arc<Self>,
+        address: SocketAddr,
+    ) -> io::Result<(TcpStream, Lease)> {
+        let forbidden = || io::Error::from(io::ErrorKind::Unsupported);
+        let ends = Ends::Addresses { local: None, remote: address };
+        let mut lease = self.lease(ends).ok_or_else(forbidden)?;
+        let socket = direct::socket(&address)?;
+        if self.is_strict() && !address.ip().is_loopback() {
+            // Another network may have the same addresses.
+            let usable = self.usable.get().ok_or_else(forbidden)?.borrow().clone();
+            direct::bind_to_interface(&socket, &address, &usable)?;
+        }
+        let stream = tokio::select! {
+            connected = socket.connect(address) => connected?,
+            () = lease.revoked() => return Err(forbidden()),
+        };
+        // An answer is one small write; waiting for more helps nobody.
+        stream.set_nodelay(true)?;
+        let local = stream.local_addr()?.ip().to_canonical();
+        lease.is_from(local);
+        if self.allows(lease.ends()) { Ok((stream, lease)) } else { Err(forbidden()) }
+    }
+
+    async fn resolve(self: &Arc<Self>, authority: &Authority) -> io::Result<Vec<SocketAddr>> {
+        let port = authority.port();
+        let RelayHost::Name(name) = authority.host() else {
+            // req: TOR-06
+            return Err(io::ErrorKind::Unsupported.into());
+        };
+        if let Ok(ip) = name.parse::<IpAddr>() {
+            return Ok(vec![SocketAddr::new(ip, port)]);
+        }
+        if name == LOCALHOST {
+            let ips: [IpAddr; 2] = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into()];
+            return Ok(ips.map(|ip| SocketAddr::new(ip, port)).to_vec());
+        }
+        self.look_up(name.clone(), port).await
+    }
+
+    /// Asks the system's resolver for a name.
+    ///
+    /// # Errors
+    /// `Unsupported` for an onion name, and while Safety is on: the question itself tells who
+    /// is to be talked with.
+    pub async fn look_up(self: &Arc<Self>, name: String, port: u16) -> io::Result<Vec<SocketAddr>> {
+        // req: TOR-06
+        if name.ends_with(".onion") {
+            return Err(io::ErrorKind::Unsupported.into());
+        }
+        // req: TOR-02
+        let lease = self.lease(Ends::Resolver).ok_or(io::ErrorKind::Unsupported)?;
+        // It cannot be stopped, and goes on asking: Safety is on when it has ended.
+        let asking = tokio::task::spawn_blocking(move || {
+            let found = std::net::ToSocketAddrs::to_socket_addrs(&(name.as_str(), port));
+            drop(lease);
+            found.map(|found| {
+                let mut addresses = happy_eyeballs::in_turn(&found.collect::<Vec<_>>());
+                addresses.truncate(ADDRESSES_MAX);
+                addresses
+            })
+        });
+        // What the resolver's errors mean differs from system to system.
+        asking.await.map_err(io::Error::other)?.map_err(|_| io::ErrorKind::NotFound.into())
+    }
+
+    fn tor_now(&self) -> Option<Tor> {
+        self.tor.borrow().clone()
+    }
+}
+
+/// As a direct connection would have said it.
+const fn kind_of(error: &ConnectError) -> io::ErrorKind {
+    match error {
+        ConnectError::NoTor => io::ErrorKind::Unsupported,
+        ConnectError::TimedOut => io::ErrorKind::TimedOut,
+        ConnectError::Refused => io::ErrorKind::ConnectionRefused,
+        ConnectError::BadName => io::ErrorKind::NotFound,
+        _ => io::ErrorKind::HostUnreachable,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,80 @@
+//! Connections without Tor.
+
+use std::future::Future;
+use std::io;
+use std::net::SocketAddr;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::Context;
+use std::time::Duration;
+
+use socket2::SockRef;
+use tokio::net::{TcpSocket, TcpStream};
+use tortalk_discovery::interfaces::{Usable, tie};
+
+use super::Lease;
+use super::guarded::{Guard, Guarded};
+
+pub(super) fn socket(address: &SocketAddr) -> io::Result<TcpSocket> {
+    if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }
+}
+
+/// Has what a socket sends leave by the interface that its destination is on.
+pub(super) fn bind_to_interface(
+    socket: &TcpSocket,
+    address: &SocketAddr,
+    usable: &Usable,
+) -> io::Result<()> {
+    // What is sent to an own address never leaves, by whichever interface.
+    if usable.iter().any(|own| own.ip == address.ip()) {
+        return Ok(());
+    }
+    let interface = usable.interface_to(address).ok_or(io::ErrorKind::Unsupported)?;
+    tie(&SockRef::from(socket), interface)
+}
+
+/// Lets a connection go without another packet but the one that says so: what the kernel
+/// still had to send would leave after Safety is on.
+pub(crate) fn cut(stream: &SockRef<'_>) {
+    if let Err(error) = stream.set_linger(Some(Duration::ZERO)) {
+        tracing::debug!(%error, "a connection is not cut at once");
+    }
+}
+
+type Revoked = Pin<Box<dyn Future<Output = ()> + Send>>;
+
+/// A direct connection that ends by itself when the rules do not let it be any more.
+pub(crate) type Direct = Guarded<TcpStream, Rules>;
+
+/// Watches over a direct connection until its place is given back.
+pub(crate) struct Rules {
+    revoked: Revoked,
+    is_cut: bool,
+    _lease: Arc<Lease>,
+}
+
+impl Rules {
+    pub(super) fn new(lease: Lease) -> Self {
+        let lease = Arc::new(lease);
+        let watched = Arc::clone(&lease);
+        let revoked = Box::pin(async move { watched.revoked().await });
+        Self { revoked, is_cut: false, _lease: lease }
+    }
+}
+
+impl Guard<TcpStream> for Rules {
+    fn look(&mut self, stream: &TcpStream, cx: &mut Context<'_>) -> io::Result<()> {
+        if !self.is_cut {
+            if self.revoked.as_mut().poll(cx).is_pending() {
+                return Ok(());
+            }
+            self.is_cut = true;
+            cut(&SockRef::from(stream));
+        }
+        Err(io::ErrorKind::ConnectionAborted.into())
+    }
+
+    fn has_forbidden(&self) -> bool {
+        self.is_cut
+    }
+}

@@ -1,0 +1,130 @@
+//! Brings about what the user wants of Safety, and says how it stands.
+
+use std::collections::BTreeMap;
+use std::future::pending;
+use std::pin::Pin;
+use std::sync::Arc;
+
+use tokio::sync::watch;
+use tortalk_api::protocol::{NetworkLine, Way};
+use tortalk_discovery::networks::Network;
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_tor::socks::ConnectError;
+
+use super::{Outlet, Route, Safety};
+use crate::safety::{Shown, Wanted};
+
+/// Relays whose way is remembered; a user has far fewer.
+const RELAYS_MAX: usize = 64;
+
+/// What was noticed of connections.
+#[derive(Debug, Default)]
+pub(super) struct Notes {
+    relays: BTreeMap<Authority, Way>,
+    last_error: Option<String>,
+}
+
+impl Outlet {
+    /// Follows the user until the engine has ended.
+    pub async fn serve(
+        self: Arc<Self>,
+        mut wanted: watch::Receiver<Wanted>,
+        show: watch::Sender<Shown>,
+    ) {
+        let (mut safety, mut tor) = (self.safety(), self.tor_shown.subscribe());
+        let (mut notes, mut networks) = (self.notes.subscribe(), self.networks());
+        let mut on = wanted.borrow().on;
+        let mut switching: Pin<Box<dyn Future<Output = ()> + Send + '_>> = Box::pin(pending());
+        loop {
+            self.show(&show);
+            tokio::select! {
+                changed = wanted.changed() => {
+                    if changed.is_err() {
+                        return;
+                    }
+                    let Wanted { on: now, circuits } = *wanted.borrow_and_update();
+                    let are_new = self.circuits.send_if_modified(|known| {
+                        core::mem::replace(known, circuits) != circuits
+                    });
+                    // Whoever wants Safety, also once more, may have mended what kept Tor.
+                    if now && !are_new && let Some(tor) = self.tor_now() {
+                        tor.look_again();
+                    }
+                    if core::mem::replace(&mut on, now) != now {
+                        // In place of the last one, which may still have been closing things.
+                        switching = Box::pin(self.switch(now));
+                    }
+                }
+                () = &mut switching => switching = Box::pin(pending()),
+                Ok(()) = safety.changed() => {}
+                Ok(()) = tor.changed() => {}
+                Ok(()) = notes.changed() => {}
+                Ok(()) = networks.changed() => {}
+            }
+        }
+    }
+
+    /// Rises each time that every connection through Tor is to begin anew.
+    pub(crate) fn circuits(&self) -> watch::Receiver<u64> {
+        self.circuits.subscribe()
+    }
+
+    fn show(&self, show: &watch::Sender<Shown>) {
+        let notes = self.notes.borrow();
+        let tor = self.tor_shown.borrow();
+        show.send_if_modified(|shown| {
+            let now = Shown {
+                on: *self.safety.borrow() == Safety::On,
+                tor: tor.state.clone(),
+                onion_service: tor.service,
+                networks: self.networks.borrow().clone(),
+                relays: notes.relays.clone(),
+                last_error: notes.last_error.clone(),
+            };
+            let changed = *shown != now;
+            *shown = now;
+            changed
+        });
+    }
+
+    /// This machine is on these networks.
+    pub fn note_networks(&self, networks: &[Network]) {
+        let networks: Vec<_> = networks.iter().map(NetworkLine::from).collect();
+        self.networks.send_if_modified(|known| {
+            let changed = *known != networks;
+            *known = networks;
+            changed
+        });
+    }
+
+    /// The networks that this machine is on, now and after each change.
+    pub(crate) fn networks(&self) -> watch::Receiver<Vec<NetworkLine>> {
+        self.networks.subscribe()
+    }
+
+    /// A relay was reached on this route.
+    pub(super) fn note_way(&self, relay: &Authority, route: Route) {
+        let way = match (route, relay.host()) {
+            (Route::Tor, RelayHost::Onion(_)) => Way::Onion,
+            (Route::Tor, RelayHost::Name(_)) => Way::Tor,
+            _ if self.is_local(relay) => Way::Network,
+            _ => Way::Direct,
+        };
+        self.notes.send_if_modified(|notes| {
+            if notes.relays.len() >= RELAYS_MAX && !notes.relays.contains_key(relay) {
+                return false;
+            }
+            notes.relays.insert(relay.clone(), way) != Some(way)
+        });
+    }
+
+    /// A connection through Tor has failed.
+    pub(super) fn note_error(&self, error: &ConnectError) {
+        let line = Some(error.to_string());
+        self.notes.send_if_modified(|notes| {
+            let changed = notes.last_error != line;
+            notes.last_error = line;
+            changed
+        });
+    }
+}

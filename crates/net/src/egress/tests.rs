@@ -1,0 +1,277 @@
+#[cfg(target_os = "linux")]
+mod untrusted_networks;
+
+use std::pin::pin;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::task::{Context, Wake, Waker};
+use std::time::Duration;
+
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpListener;
+use tokio::task::yield_now;
+use tokio::time::timeout;
+use tortalk_settings::Settings;
+use tortalk_testkit::namespace;
+use tortalk_tor::PortAddress;
+use tortalk_tor::state::State;
+
+use super::*;
+use crate::safety::Switch;
+
+/// Nothing here takes longer, also on a machine that is busy.
+const DEADLINE: Duration = Duration::from_secs(30);
+
+fn outlet(safety: bool) -> Arc<Outlet> {
+    Outlet::new(safety, Options::default())
+}
+
+fn relay(name: &str) -> Authority {
+    Authority::new(RelayHost::Name(name.to_owned()), 8_443).expect("an authority")
+}
+
+/// An outlet that uses the interfaces of the test's own network.
+fn in_namespace(safety: bool) -> (Arc<Outlet>, watch::Sender<Usable>) {
+    let outlet = outlet(safety);
+    namespace::wait_until_up();
+    let all = tortalk_discovery::interfaces::all().expect("interfaces");
+    let usable = if safety { Usable::with_safety(all, |_| true) } else { all.into() };
+    let (usable, followed) = watch::channel(usable);
+    outlet.follow(followed);
+    (outlet, usable)
+}
+
+fn run(test: impl Future<Output = ()>) {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.expect("a runtime").block_on(test);
+}
+
+#[tokio::test]
+async fn with_safety_on_all_that_is_far_goes_through_tor() {
+    let outlet = outlet(true);
+    let routes = |outlet: &Outlet| {
+        ["relay.test", "198.51.100.1", "localhost", "127.0.0.1", "::1"]
+            .map(|name| outlet.route(&relay(name)))
+    };
+    use Route::{Direct, Tor};
+    assert_eq!(routes(&outlet), [Tor, Tor, Direct, Direct, Direct]);
+    outlet.switch(false).await;
+    assert_eq!(routes(&outlet), [Direct; 5]);
+}
+
+/// Somebody at `127.0.0.1` who swallows every packet, and somebody at `::1`, on one port.
+fn silent_and_awake() -> (socket2::Socket, std::net::TcpStream, std::net::TcpListener) {
+    loop {
+        let silent = socket2::Socket::new(socket2::Domain::IPV4, socket2::Type::STREAM, None);
+        let silent = silent.expect("a socket");
+        silent.bind(&SocketAddr::from((Ipv4Addr::LOCALHOST, 0)).into()).expect("a port");
+        silent.listen(0).expect("it listens");
+        let address = silent.local_addr().expect("it listens").as_socket().expect("an address");
+        let awake = match std::net::TcpListener::bind((Ipv6Addr::LOCALHOST, address.port())) {
+            Ok(awake) => awake,
+            Err(error) if error.kind() == io::ErrorKind::AddrInUse => continue,
+            Err(error) => panic!("there is IPv6 on loopback: {error}"),
+        };
+        // There is room for one who is not accepted; who comes later is not answered.
+        let only = std::net::TcpStream::connect(address).expect("the first one");
+        return (silent, only, awake);
+    }
+}
+
+#[tokio::test]
+async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_reached() {
+    let (_silent, only, awake) = silent_and_awake();
+    let port = only.peer_addr().expect("it is connected").port();
+    let localhost = Authority::new(RelayHost::Name(LOCALHOST.into()), port).expect("an authority");
+    let (outlet, credentials) = (outlet(false), Credentials::draw());
+    let dialling = outlet.connect(&localhost, &credentials);
+    let mut stream = timeout(Duration::from_secs(9), dialling)
+        .await
+        .expect("within the time that a relay has")
+        .expect("the second address answers");
+    let (mut came, _) = awake.accept().expect("it was dialled");
+    stream.write_all(b"x").await.expect("it is open");
+    std::io::Read::read_exact(&mut came, &mut [0; 1]).expect("it is the same connection");
+}
+
+// req: TOR-04
+// req: TOR-01
+#[tokio::test]
+async fn without_tor_nothing_far_is_dialled_in_another_way() {
+    let outlet = outlet(true);
+    // Nobody would answer there, which would take seconds.
+    let (far, credentials) = (relay("198.51.100.1"), Credentials::draw());
+    let dialling = outlet.connect(&far, &credentials);
+    let refused = timeout(Duration::from_secs(1), dialling).await.expect("at once").err();
+    assert_eq!(refused.map(|error| error.kind()), Some(io::ErrorKind::Unsupported));
+    let link = outlet.connect_link("198.51.100.1:45454".parse().unwrap()).await;
+    assert_eq!(link.err().map(|error| error.kind()), Some(io::ErrorKind::Unsupported));
+}
+
+// req: TOR-02
+#[tokio::test]
+async fn with_safety_on_no_name_is_asked_for() {
+    let outlet = outlet(true);
+    let refused = outlet.look_up("localhost".to_owned(), 1).await.unwrap_err();
+    assert_eq!(refused.kind(), io::ErrorKind::Unsupported);
+    outlet.switch(false).await;
+    assert!(!outlet.look_up("localhost".to_owned(), 1).await.unwrap().is_empty());
+}
+
+// req: TOR-06
+#[tokio::test]
+async fn an_onion_name_is_never_resolved() {
+    let refused = outlet(false).look_up("peer.onion".to_owned(), 1).await.unwrap_err();
+    assert_eq!(refused.kind(), io::ErrorKind::Unsupported);
+}
+
+// req: TOR-06
+#[tokio::test]
+async fn an_onion_service_is_no_way_out_while_tor_is_not_wanted() {
+    let outlet = outlet(false);
+    let onion = Authority::new(RelayHost::Onion([1; 32]), 80).expect("an authority");
+    assert_eq!(outlet.route(&onion), Route::Nowhere);
+    outlet.has_onion_relay(true);
+    assert_eq!(outlet.route(&onion), Route::Tor);
+}
+
+// req: TOR-54
+#[tokio::test]
+async fn tor_is_used_only_where_it_is_wanted() {
+    let outlet = outlet(false);
+    let (usable, followed) = watch::channel(Usable::default());
+    outlet.follow(followed);
+    outlet.look_after_tor();
+    assert!(outlet.tor_now().is_none(), "who sees the network would learn of it");
+    outlet.has_onion_relay(true);
+    assert!(outlet.tor_now().is_some());
+    outlet.has_onion_relay(false);
+    assert!(outlet.tor_now().is_none());
+    usable.send_replace(Usable::with_safety(Vec::new(), |_| false));
+    timeout(DEADLINE, outlet.switch(true)).await.unwrap();
+    assert!(outlet.tor_now().is_some());
+    timeout(DEADLINE, outlet.switch(false)).await.unwrap();
+    assert!(outlet.tor_now().is_none());
+}
+
+#[tokio::test]
+async fn who_wants_safety_again_has_tor_looked_for_at_once() {
+    let not_tor = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let socks = Some(PortAddress::Tcp(not_tor.local_addr().unwrap()));
+    let outlet = Outlet::new(true, Options { socks, ..Options::default() });
+    let (_usable, followed) = watch::channel(Usable::with_safety(Vec::new(), |_| false));
+    outlet.follow(followed);
+    outlet.look_after_tor();
+    let settings = Settings::parse("[server]\nsafety_mode = true").unwrap();
+    let (switch, wanted, show) = Switch::new(&settings);
+    tokio::spawn(Arc::clone(&outlet).serve(wanted, show));
+    // By itself it would wait twice as long each time: more than four minutes together.
+    let looks = async {
+        for _ in 0..9 {
+            drop(not_tor.accept().await.unwrap());
+            switch.want(|wanted| wanted.on = true);
+        }
+    };
+    timeout(DEADLINE, looks).await.expect("it is looked for when somebody wants it");
+}
+
+#[tokio::test]
+async fn whoever_tells_how_tor_is_rests_until_that_changes() {
+    struct Woken(AtomicBool);
+    impl Wake for Woken {
+        fn wake(self: Arc<Self>) {
+            self.0.store(true, Ordering::Relaxed);
+        }
+    }
+    let outlet = Outlet::new(true, Options::default());
+    let (_usable, followed) = watch::channel(Usable::with_safety(Vec::new(), |_| false));
+    outlet.follow(followed);
+    outlet.look_after_tor();
+    let mut tor = outlet.tor();
+    tor.wait_for(Option::is_some).await.unwrap();
+    let mut state = outlet.tor_now().unwrap().state();
+    timeout(DEADLINE, state.wait_for(|state| *state != State::Looking)).await.unwrap().unwrap();
+    let mut telling = pin!(Arc::clone(&outlet).tell_tor_state());
+    let woken = Arc::new(Woken(AtomicBool::new(false)));
+    let waker = Waker::from(Arc::clone(&woken));
+    assert!(telling.as_mut().poll(&mut Context::from_waker(&waker)).is_pending());
+    // Who has had a long turn is woken after the others.
+    yield_now().await;
+    assert!(!woken.0.load(Ordering::Relaxed), "it goes round and round");
+}
+
+// req: TOR-08
+#[tokio::test]
+async fn safety_is_on_only_when_the_resolver_has_ended() {
+    let outlet = outlet(false);
+    let mut safety = outlet.safety();
+    let asking = outlet.lease(Ends::Resolver).expect("allowed with Safety off");
+    let switching = tokio::spawn({
+        let outlet = Arc::clone(&outlet);
+        async move { outlet.switch(true).await }
+    });
+    safety.wait_for(|&safety| safety == Safety::Closing).await.unwrap();
+    tokio::task::yield_now().await;
+    assert_eq!(*safety.borrow(), Safety::Closing);
+    drop(asking);
+    timeout(DEADLINE, switching).await.unwrap().unwrap();
+    assert_eq!(*safety.borrow(), Safety::On);
+}
+
+// req: TOR-08
+#[test]
+fn what_is_open_is_cut_before_safety_is_on() {
+    const NAME: &str = "egress::tests::what_is_open_is_cut_before_safety_is_on";
+    if !namespace::is_inside() {
+        return namespace::run(NAME);
+    }
+    run(async {
+        let (outlet, usable) = in_namespace(false);
+        let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
+        let there = listener.local_addr().unwrap();
+        let authority = Authority::new(RelayHost::Name("10.77.0.1".into()), there.port()).unwrap();
+        let mut relay = outlet.connect(&authority, &Credentials::draw()).await.unwrap();
+        let (mut other_end, _) = listener.accept().await.unwrap();
+        relay.write_all(b"before").await.unwrap();
+        other_end.read_exact(&mut [0; 6]).await.unwrap();
+        // Nobody trusts this network: only loopback is left.
+        namespace::wait_until_up();
+        usable.send_replace(Usable::with_safety(
+            tortalk_discovery::interfaces::all().expect("interfaces"),
+            |_| false,
+        ));
+        let reading = tokio::spawn(async move { relay.read(&mut [0; 1]).await });
+        timeout(DEADLINE, outlet.switch(true)).await.unwrap();
+        let ended = reading.await.unwrap().unwrap_err();
+        assert_eq!(ended.kind(), io::ErrorKind::ConnectionAborted);
+        // No polite end, which would take packets that come later.
+        let end = other_end.read(&mut [0; 1]).await.unwrap_err();
+        assert_eq!(end.kind(), io::ErrorKind::ConnectionReset);
+        let again = outlet.connect(&authority, &Credentials::draw()).await.err();
+        assert!(again.is_some(), "it is far now");
+    });
+}
+
+// req: TOR-12
+#[test]
+fn a_connection_ends_with_the_trust_in_its_network() {
+    const NAME: &str = "egress::tests::a_connection_ends_with_the_trust_in_its_network";
+    if !namespace::is_inside() {
+        return namespace::run(NAME);
+    }
+    run(async {
+        let (outlet, usable) = in_namespace(true);
+        let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
+        let there = listener.local_addr().unwrap();
+        let _theirs = tokio::net::TcpStream::connect(there).await.unwrap();
+        let (came, from) = listener.accept().await.unwrap();
+        let lease = outlet.admit(&came, from).expect("its network is trusted");
+        assert!(timeout(Duration::from_millis(50), lease.revoked()).await.is_err());
+        namespace::wait_until_up();
+        usable.send_replace(Usable::with_safety(
+            tortalk_discovery::interfaces::all().expect("interfaces"),
+            |_| false,
+        ));
+        timeout(DEADLINE, lease.revoked()).await.expect("it may not be any more");
+        assert!(outlet.admit(&came, from).is_none());
+    });
+}

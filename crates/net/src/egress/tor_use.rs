@@ -1,0 +1,153 @@
+//! When this node has a Tor.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use tokio::sync::watch;
+use tortalk_tor::service::ServiceState;
+use tortalk_tor::state::State;
+use tortalk_tor::{Near, Options, Tor};
+
+use super::Outlet;
+
+/// How it stands with Tor.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct TorShown {
+    pub(super) state: State,
+    pub(super) service: ServiceState,
+}
+
+impl Default for TorShown {
+    fn default() -> Self {
+        Self { state: State::Off, service: ServiceState::None }
+    }
+}
+
+impl Outlet {
+    /// A relay of the user's own is an onion service, or none is any more: then Tor is used
+    /// with Safety off too.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime.
+    pub fn has_onion_relay(&self, has: bool) {
+        self.onion_relay.send_if_modified(|known| core::mem::replace(known, has) != has);
+        self.look_after_tor();
+    }
+
+    /// The Tor that is in use, now and after each change.
+    pub(crate) fn tor(&self) -> watch::Receiver<Option<Tor>> {
+        self.tor.subscribe()
+    }
+
+    /// Ends when Tor, which did not work, does.
+    pub(crate) async fn tor_returns(&self) {
+        let mut shown = self.tor_shown.subscribe();
+        let works = |shown: &TorShown| matches!(shown.state, State::Working { .. });
+        // The sender lives as long as this does.
+        let _never = shown.wait_for(|shown| !works(shown)).await.map(drop);
+        let _never = shown.wait_for(works).await.map(drop);
+    }
+
+    /// Starts Tor where it is wanted, and lets go of it where it is not.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime.
+    pub fn look_after_tor(&self) {
+        if !self.has_network() {
+            return;
+        }
+        // req: TOR-54
+        let wanted = self.is_strict() || *self.onion_relay.borrow();
+        let mut old = None;
+        self.tor.send_if_modified(|tor| {
+            if wanted && tor.is_none() {
+                *tor = Some(self.start_tor());
+                return true;
+            }
+            if !wanted {
+                old = tor.take();
+            }
+            old.is_some()
+        });
+        if let Some(old) = old {
+            tokio::spawn(async move { old.stop().await });
+        }
+    }
+
+    /// Sets the options for the next Tor, and retries with them if no Tor could be had so far.
+    /// Returns `false` if a Tor that was started with the old options stays in use.
+    ///
+    /// # Panics
+    /// Outside a tokio runtime.
+    pub fn configure_tor(&self, options: Options) -> bool {
+        self.options.send_replace(options);
+        let mut applied = true;
+        self.tor.send_if_modified(|tor| {
+            let Some(tor) = tor else { return false };
+            applied = matches!(*tor.state().borrow(), State::Missing(_));
+            if applied {
+                let old = core::mem::replace(tor, self.start_tor());
+                tokio::spawn(async move { old.stop().await });
+            }
+            applied
+        });
+        applied
+    }
+
+    fn start_tor(&self) -> Tor {
+        Tor::start(Options { near: self.near(), ..self.options.borrow().clone() })
+    }
+
+    /// Where a Tor may be that the settings name.
+    fn near(&self) -> Near {
+        let usable = self.usable();
+        Near::new(move |ip| {
+            let address = SocketAddr::new(ip, 0);
+            usable.as_ref().is_some_and(|usable| usable.borrow().is_local(&address))
+        })
+    }
+
+    /// Ends the Tor that is in use, for good.
+    pub async fn stop_tor(&self) {
+        let tor = self.tor.send_replace(None);
+        if let Some(tor) = tor {
+            tor.stop().await;
+        }
+    }
+
+    /// Says how it stands with whichever Tor is in use.
+    pub(super) async fn tell_tor_state(self: Arc<Self>) {
+        let mut tor = self.tor.subscribe();
+        let told = Arc::downgrade(&self);
+        drop(self);
+        loop {
+            let mut in_use =
+                tor.borrow_and_update().as_ref().map(|tor| (tor.state(), tor.service()));
+            let Some(outlet) = told.upgrade() else { return };
+            let now = in_use.as_mut().map_or_else(TorShown::default, |(state, service)| TorShown {
+                state: state.borrow_and_update().clone(),
+                service: *service.borrow_and_update(),
+            });
+            outlet.tor_shown.send_if_modified(|known| {
+                let changed = *known != now;
+                *known = now;
+                changed
+            });
+            drop(outlet);
+            let other_state = async {
+                if let Some((mut state, mut service)) = in_use {
+                    tokio::select! {
+                        Ok(()) = state.changed() => return,
+                        Ok(()) = service.changed() => return,
+                        else => {}
+                    }
+                }
+                std::future::pending::<()>().await;
+            };
+            tokio::select! {
+                changed = tor.changed() => if changed.is_err() { return },
+                () = other_state => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! Links over Tor: with onion services of contacts, and by our own.
+
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpListener;
+#[cfg(unix)]
+use tokio::net::UnixListener;
+use tokio::sync::oneshot;
+use tokio::task::JoinHandle;
+use tortalk_link::{Link, PeerAuth};
+use tortalk_mesh::{Audience, Way};
+use tortalk_model::limits::AUTH_TIMEOUT_OVER_TOR;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_tor::PortAddress;
+use tortalk_tor::socks::{ConnectError, Stream};
+use zeroize::Zeroizing;
+
+use super::{DialError, Links, connection};
+use crate::egress::Connected;
+
+/// What whoever comes by our onion service is counted by: all of them together.
+const OVER_TOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
+/// The socket in the private Tor's folder.
+#[cfg(unix)]
+const SOCKET_FILE: &str = "links";
+/// The longest path that a Unix socket can have everywhere.
+#[cfg(unix)]
+const SOCKET_PATH_MAX: usize = 103;
+/// The answer to the first message of a handshake is shorter.
+const ANSWER_BYTES_MAX: usize = 1024;
+
+/// Where an onion service is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Onion {
+    /// The Ed25519 public key of the service.
+    pub public: [u8; 32],
+    /// Its virtual port.
+    pub port: u16,
+}
+
+impl Links {
+    /// Connects with a contact's onion service and authenticates.
+    ///
+    /// Returns when the link is up or will never be.
+    pub async fn dial_onion(
+        self: &Arc<Self>,
+        onion: Onion,
+        client_key: &Zeroizing<[u8; 32]>,
+    ) -> Result<PeerAuth, DialError> {
+        let stream = self.reach(onion, client_key).await?;
+        let (up, answered) = oneshot::channel();
+        let connected = Connected { stream, lease: None };
+        connection::initiate(self, connected, Way::Onion, Audience::Anyone, up);
+        answered.await.unwrap_or(Err(DialError::Stopping))
+    }
+
+    /// Whether a node answers at an onion service. It is told nothing but the first message of
+    /// a handshake, which says nothing of whoever sends it.
+    pub(crate) async fn is_answered(
+        self: &Arc<Self>,
+        onion: Onion,
+        client_key: &Zeroizing<[u8; 32]>,
+    ) -> bool {
+        match self.reach(onion, client_key).await {
+            Ok(stream) => self.is_node(stream).await,
+            Err(_) => false,
+        }
+    }
+
+    async fn is_node(&self, mut stream: Stream) -> bool {
+        let (me, now) = (self.me(), self.clock.mono());
+        let mut link = Link::initiator(me, AUTH_TIMEOUT_OVER_TOR, now, &mut OsEntropy);
+        let answered = async {
+            stream.write_all(&link.take_output()).await?;
+            let mut read = 0;
+            let mut answer = [0; ANSWER_BYTES_MAX];
+            while link.handshake_hash().is_none() && read < answer.len() {
+                let more = stream.read(&mut answer[read..]).await?;
+                let bytes = &answer[read..read + more];
+                if more == 0 || link.receive(bytes, now).is_err() {
+                    break;
+                }
+                read += more;
+            }
+            io::Result::Ok(link.handshake_hash().is_some())
+        };
+        matches!(tokio::time::timeout(AUTH_TIMEOUT_OVER_TOR, answered).await, Ok(Ok(true)))
+    }
+
+    async fn reach(
+        &self,
+        onion: Onion,
+        client_key: &Zeroizing<[u8; 32]>,
+    ) -> Result<Stream, DialError> {
+        let connecting = self.outlet.connect_onion(&onion.public, onion.port, client_key);
+        let connected = tokio::select! {
+            connected = connecting => connected,
+            () = self.stopping() => return Err(DialError::Stopping),
+        };
+        connected.map_err(|error| {
+            tracing::debug!(%error, "a contact's onion service is not reached");
+            match error {
+                ConnectError::NoTor => DialError::NoTor,
+                ConnectError::TimedOut => DialError::NotReached(io::ErrorKind::TimedOut),
+                _ => DialError::NotReached(io::ErrorKind::HostUnreachable),
+            }
+        })
+    }
+}
+
+/// Where Tor hands over what comes by our onion service. Closed when dropped.
+// req: TOR-41
+pub(crate) struct Door {
+    pub(crate) address: PortAddress,
+    task: JoinHandle<()>,
+}
+
+impl Door {
+    /// For a Tor that this node has started: a socket in its folder, which nobody else can
+    /// open. Where there is none a port of this machine.
+    pub(crate) async fn in_folder(links: &Arc<Links>, folder: &Path) -> io::Result<Self> {
+        #[cfg(unix)]
+        {
+            let path = folder.join(SOCKET_FILE);
+            // Tor takes no other path.
+            let is_plain = path.as_os_str().as_encoded_bytes().iter().all(u8::is_ascii_graphic);
+            if is_plain && path.as_os_str().len() <= SOCKET_PATH_MAX {
+                return Self::at_path(links, &path);
+            }
+        }
+        let _ = folder;
+        Self::at(links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
+    }
+
+    #[cfg(unix)]
+    fn at_path(links: &Arc<Links>, path: &Path) -> io::Result<Self> {
+        // One that a crash has left.
+        match std::fs::remove_file(path) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
+            _ => {}
+        }
+        let listener = UnixListener::bind(path)?;
+        let links = Arc::clone(links);
+        let task = tokio::spawn(async move {
+            loop {
+                let accepted = listener.accept().await;
+                take(&links, accepted.map(|(stream, _)| Stream::Unix(stream))).await;
+            }
+        });
+        Ok(Self { address: PortAddress::Unix(path.to_owned()), task })
+    }
+
+    /// For any other Tor: an address that it reaches, as a rule on this machine.
+    pub(crate) async fn at(links: &Arc<Links>, address: SocketAddr) -> io::Result<Self> {
+        let listener = TcpListener::bind(address).await?;
+        let address = PortAddress::Tcp(listener.local_addr()?);
+        let links = Arc::clone(links);
+        let task = tokio::spawn(async move {
+            loop {
+                let accepted = listener.accept().await;
+                let accepted = accepted.and_then(|(stream, _)| {
+                    stream.set_nodelay(true)?;
+                    Ok(Stream::Tcp(stream))
+                });
+                take(&links, accepted).await;
+            }
+        });
+        Ok(Self { address, task })
+    }
+}
+
+impl Drop for Door {
+    fn drop(&mut self) {
+        self.task.abort();
+        if let PortAddress::Unix(path) = &self.address {
+            // What stays is replaced by the next one.
+            let _stays = std::fs::remove_file(path);
+        }
+    }
+}
+
+async fn take(links: &Arc<Links>, accepted: io::Result<Stream>) {
+    match accepted {
+        Ok(stream) => {
+            let ticket = links.guard.admit(OVER_TOR);
+            connection::accept(links, Connected { stream, lease: None }, Way::Onion, ticket);
+        }
+        Err(error) => {
+            tracing::warn!(%error, "the onion service's door does not open");
+            // Too many open files end by themselves; a loop would not help.
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tempfile::TempDir;
+    use tokio::net::TcpStream;
+    #[cfg(unix)]
+    use tokio::net::UnixStream;
+    use tortalk_keys::link_auth::Role;
+
+    use super::super::LinkOrder;
+    use super::super::tests::Side;
+    use super::*;
+    use crate::event::NetEvent;
+
+    async fn connect(door: &Door) -> Stream {
+        match &door.address {
+            PortAddress::Tcp(address) => {
+                assert!(address.ip().is_loopback());
+                Stream::Tcp(TcpStream::connect(address).await.unwrap())
+            }
+            #[cfg(unix)]
+            PortAddress::Unix(path) => Stream::Unix(UnixStream::connect(path).await.unwrap()),
+            #[cfg(not(unix))]
+            PortAddress::Unix(_) => unreachable!("there are none here"),
+        }
+    }
+
+    // req: TOR-41
+    #[tokio::test]
+    async fn whoever_comes_by_the_door_comes_over_tor() {
+        let folder = TempDir::new().unwrap();
+        let deep = folder.path().join("with a blank");
+        let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
+        let (a, mut b) = (Side::new(1), Side::new(2));
+        let doors = [
+            Door::in_folder(&b.links, folder.path()).await.unwrap(),
+            Door::in_folder(&b.links, &deep).await.unwrap(),
+            Door::at(&b.links, loopback).await.unwrap(),
+        ];
+        assert_eq!(matches!(doors[0].address, PortAddress::Unix(_)), cfg!(unix));
+        for door in &doors {
+            let stream = connect(door).await;
+            let (up, _answered) = oneshot::channel();
+            let connected = Connected { stream, lease: None };
+            connection::initiate(&a.links, connected, Way::Onion, Audience::Anyone, up);
+            let NetEvent::LinkUp { role, way, orders, .. } = b.next().await else {
+                panic!("not LinkUp")
+            };
+            assert_eq!((role, way), (Role::Responder, Way::Onion));
+            orders.send(LinkOrder::Drop).unwrap();
+            b.is_down().await;
+        }
+        let address = doors[2].address.clone();
+        drop(doors);
+        let PortAddress::Tcp(address) = address else { panic!("not a port") };
+        while TcpStream::connect(address).await.is_ok() {
+            tokio::task::yield_now().await;
+        }
+        assert!(!folder.path().join("links").exists());
+    }
+
+    // req: TOR-52
+    #[tokio::test]
+    async fn a_node_is_told_from_anything_else_that_answers() {
+        let side = Side::new(1);
+        let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
+        let door = Door::at(&side.links, loopback).await.unwrap();
+        assert!(side.links.is_node(connect(&door).await).await, "our own");
+        let echo = TcpListener::bind(loopback).await.unwrap();
+        let stream = TcpStream::connect(echo.local_addr().unwrap()).await.unwrap();
+        let (mut other, _) = echo.accept().await.unwrap();
+        tokio::spawn(async move {
+            let (mut read, mut write) = other.split();
+            tokio::io::copy(&mut read, &mut write).await
+        });
+        assert!(!side.links.is_node(Stream::Tcp(stream)).await);
+    }
+}

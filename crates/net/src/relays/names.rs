@@ -1,0 +1,180 @@
+//! By which name a relay is dialled through Tor: by its own, or by that of its onion service
+//! (spec/tor.md, section 6).
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use tokio::time::Instant;
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_model::UnixMillis;
+use tortalk_rpc::Info;
+
+use super::isolation::StreamKey;
+
+/// Failures of the onion service after which the relay's other name has its turn.
+const FAILURES: u32 = 3;
+/// After so long the onion service is tried again.
+const AGAIN_AFTER: Duration = Duration::from_secs(3_600);
+
+/// The names of one relay.
+#[derive(Debug)]
+pub(super) struct Names {
+    /// As cards and settings have it.
+    own: Authority,
+    onion: Option<Onion>,
+    /// What each stream key was told last.
+    told: BTreeMap<StreamKey, Authority>,
+}
+
+/// An onion service that was adopted.
+#[derive(Debug)]
+struct Onion {
+    authority: Authority,
+    /// The relay's clock when it was named; zero for one of the settings.
+    now: UnixMillis,
+}
+
+/// How it went with the onion service, for one stream key: what happens to another's
+/// connections changes nothing for it.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Tries {
+    failures: u32,
+    last: Option<Instant>,
+}
+
+impl Names {
+    /// `onion` is what was adopted in an earlier run.
+    pub(super) fn new(own: Authority, onion: Option<Authority>) -> Self {
+        let onion = onion.map(|authority| Onion { authority, now: UnixMillis(0) });
+        Self { own, onion, told: BTreeMap::new() }
+    }
+
+    /// What is to be dialled next.
+    pub(super) fn next(&self, tries: &Tries) -> Authority {
+        let Some(onion) = &self.onion else { return self.own.clone() };
+        let rests = tries.last.is_some_and(|last| last.elapsed() < AGAIN_AFTER);
+        // req: TOR-38
+        if tries.failures >= FAILURES && rests {
+            return self.own.clone();
+        }
+        onion.authority.clone()
+    }
+
+    /// A connection for `key` was told this, under the pinned key. What is adopted now, if
+    /// anything is.
+    pub(super) fn told(&mut self, key: StreamKey, info: &Info) -> Option<Authority> {
+        // What is named by its onion service needs no other name.
+        let RelayHost::Name(_) = self.own.host() else { return None };
+        let (public, port) = info.onion?;
+        let authority = Authority::new(RelayHost::Onion(public), port).ok()?;
+        // A relay with one onion service for each who asks would know them by it again.
+        let others = self.told.iter().filter(|(other, _)| **other != key);
+        let agree = others.map(|(_, told)| told).any(|told| *told == authority);
+        self.told.insert(key, authority.clone());
+        // req: TOR-62
+        if !agree {
+            return None;
+        }
+        let known = self.onion.as_mut().filter(|onion| onion.authority == authority);
+        if let Some(onion) = known {
+            onion.now = onion.now.max(info.now);
+            return None;
+        }
+        // req: TOR-37
+        if self.onion.as_ref().is_some_and(|onion| info.now <= onion.now) {
+            return None;
+        }
+        self.onion = Some(Onion { authority: authority.clone(), now: info.now });
+        Some(authority)
+    }
+}
+
+impl Tries {
+    /// What came of dialling a name.
+    pub(super) fn note(&mut self, dialled: &Authority, reached: bool) {
+        if let RelayHost::Onion(_) = dialled.host() {
+            self.failures = if reached { 0 } else { self.failures + 1 };
+            self.last = Some(Instant::now());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tortalk_model::{Epoch, MailboxKey, RelayKey};
+
+    use super::super::isolation::Purpose;
+    use super::*;
+
+    fn own() -> Authority {
+        Authority::new(RelayHost::Name("relay.test".into()), 443).unwrap()
+    }
+
+    fn onion(n: u8) -> Authority {
+        Authority::new(RelayHost::Onion([n; 32]), 80).unwrap()
+    }
+
+    fn key(n: u8) -> StreamKey {
+        StreamKey { purpose: Purpose::Own, mailbox: MailboxKey::from_bytes([n; 32]) }
+    }
+
+    fn info(onion: Option<u8>, now: u64) -> Info {
+        Info {
+            relay_key: RelayKey::from_bytes([1; 32]),
+            now: UnixMillis(now),
+            epoch: Epoch::from_bytes([1; 16]),
+            onion: onion.map(|n| ([n; 32], 80)),
+            versions: vec![1],
+            signature: [0; 64],
+            authorities: Vec::new(),
+            limits: tortalk_rpc::RelayLimits::default(),
+        }
+    }
+
+    // req: TOR-62
+    #[test]
+    fn an_onion_service_is_adopted_that_two_were_told_of() {
+        let mut names = Names::new(own(), None);
+        for now in 1..=3 {
+            assert_eq!(names.told(key(1), &info(Some(7), now)), None, "one alone, however often");
+        }
+        assert_eq!(names.told(key(2), &info(Some(8), 4)), None, "another one for each");
+        assert_eq!(names.next(&Tries::default()), own());
+        assert_eq!(names.told(key(3), &info(Some(7), 5)), Some(onion(7)));
+        assert_eq!(names.next(&Tries::default()), onion(7));
+    }
+
+    // req: TOR-37
+    #[test]
+    fn only_what_is_said_later_replaces_an_onion_service() {
+        let mut names = Names::new(own(), Some(onion(6)));
+        assert_eq!(names.next(&Tries::default()), onion(6));
+        names.told(key(1), &info(Some(7), 10));
+        assert_eq!(names.told(key(2), &info(Some(7), 10)), Some(onion(7)));
+        names.told(key(1), &info(Some(8), 9));
+        assert_eq!(names.told(key(2), &info(Some(8), 10)), None);
+        assert_eq!(names.next(&Tries::default()), onion(7));
+        assert_eq!(names.told(key(1), &info(None, 11)), None, "none is no other one");
+        assert_eq!(names.next(&Tries::default()), onion(7));
+        assert_eq!(names.told(key(3), &info(Some(8), 11)), Some(onion(8)));
+    }
+
+    // req: TOR-38
+    #[tokio::test(start_paused = true)]
+    async fn the_other_name_has_its_turn_after_three_failures_and_for_an_hour() {
+        let names = Names::new(own(), Some(onion(7)));
+        let mut tries = Tries::default();
+        for _ in 0..3 {
+            assert_eq!(names.next(&tries), onion(7));
+            tries.note(&onion(7), false);
+        }
+        assert_eq!(names.next(&tries), own());
+        tries.note(&own(), true);
+        assert_eq!(names.next(&tries), own());
+        tokio::time::advance(AGAIN_AFTER).await;
+        assert_eq!(names.next(&tries), onion(7));
+        tries.note(&onion(7), true);
+        tries.note(&onion(7), false);
+        assert_eq!(names.next(&tries), onion(7));
+    }
+}

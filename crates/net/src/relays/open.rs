@@ -1,0 +1,242 @@
+//! A connection on which the relay has proved its key.
+
+use std::io;
+use std::net::Ipv6Addr;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use hyper_util::rt::TokioIo;
+use tokio::sync::oneshot;
+use tokio::time::timeout;
+use tonic::transport::{Channel, Endpoint, Uri};
+use tortalk_api::protocol::Unreached;
+use tortalk_keys::Signature;
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_keys::relay_proof::info::{self, InfoClaim};
+use tortalk_mesh::relay::RelayDown;
+use tortalk_model::RelayKey;
+use tortalk_model::entropy::Entropy as _;
+use tortalk_model::limits::relay::NONCE_BYTES;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
+use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
+use tortalk_tor::socks::Credentials;
+
+use super::dial::{Stream, Watched, watch_end};
+use super::error::of_first_status;
+use super::reasons;
+use super::slots::Place;
+use super::tls_policy::Way;
+use super::{Common, Times};
+
+/// The version of the relay's service that is spoken here.
+const VERSION: u16 = 1;
+/// The largest message of a relay.
+const MESSAGE_BYTES_MAX: usize = 128 * 1024;
+/// How far a relay may send ahead on one call.
+const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
+/// How far on one connection: calls that are not read leave room for the others.
+const CONNECTION_WINDOW_BYTES: u32 = 16 * STREAM_WINDOW_BYTES;
+/// Names and values of an answer's headers.
+const HEADER_BYTES_MAX: u32 = 8 * 1024;
+/// The longest wait before it is tried again where there is no Tor: nobody outside of this
+/// machine was asked.
+const WAIT_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
+
+pub(super) type Client = RelayServiceClient<Channel>;
+
+/// A connection, ready for more than `GetInfo`.
+pub(super) struct Opened {
+    pub(super) client: Client,
+    /// What the relay says of itself, verified.
+    pub(super) info: Info,
+    /// What was dialled, and the relay has proved its key for.
+    pub(super) authority: Authority,
+    /// Ends when the connection does.
+    pub(super) gone: oneshot::Receiver<()>,
+}
+
+/// What is to be connected with, and how.
+pub(super) struct To<'a> {
+    /// The relay as cards and settings name it.
+    pub(super) named: &'a Authority,
+    /// The same, or its onion service.
+    pub(super) dialled: &'a Authority,
+    /// The key that it has to prove; `None` where it is to show one.
+    pub(super) pinned: Option<&'a RelayKey>,
+    pub(super) credentials: &'a Credentials,
+    pub(super) through_tor: bool,
+}
+
+/// Why there is no connection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum NotOpened {
+    Down(RelayDown),
+    /// The relay is reached through Tor now and was not when the try began, or the other
+    /// way round.
+    Moved,
+}
+
+impl From<RelayDown> for NotOpened {
+    fn from(why: RelayDown) -> Self {
+        Self::Down(why)
+    }
+}
+
+impl NotOpened {
+    /// The wait before another try, of a wait that was drawn.
+    pub(super) fn shorten(self, wait: Duration) -> Duration {
+        match self {
+            Self::Down(RelayDown::NoTor) => wait.min(WAIT_WITHOUT_TOR_MAX),
+            Self::Down(_) => wait,
+            Self::Moved => Duration::ZERO,
+        }
+    }
+}
+
+/// Connects and has the relay prove its key. The place, where there is a bound, is held until the
+/// stream is closed, which is later than when nobody uses it any more.
+pub(super) async fn open(
+    common: &Common,
+    to: &To<'_>,
+    place: Option<Place>,
+) -> Result<Opened, NotOpened> {
+    let times = common.times_of(to.through_tor);
+    let way = common.ways.to(to.dialled, to.through_tor).inspect_err(|_| {
+        common.unreached.note(to.named, Unreached::InTheClear);
+    })?;
+    let connecting = timeout(times.connect, connect(common, to, way));
+    let stream = connecting.await.map_err(|_| {
+        common.unreached.note(to.named, Unreached::TimedOut);
+        RelayDown::Unreachable
+    })??;
+    let (stream, gone) = watch_end(stream, place);
+    let mut client = client(times, to.dialled, way, stream).await?;
+    let info = timeout(times.proof, prove(&mut client, to.dialled, to.pinned))
+        .await
+        .map_err(|_| RelayDown::Unreachable)??;
+    Ok(Opened { client, info, authority: to.dialled.clone(), gone })
+}
+
+async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOpened> {
+    let is_as_before = || common.dialler.is_through_tor(to.named) == to.through_tor;
+    if !is_as_before() {
+        return Err(NotOpened::Moved);
+    }
+    let authority = to.dialled;
+    let dialled = common.dialler.connect(authority, to.credentials).await;
+    let stream = dialled.map_err(|error| {
+        tracing::debug!(kind = %error.kind(), "a relay is not reached");
+        common.unreached.note(to.named, reasons::of_dialling(&error));
+        reasons::down(&error)
+    })?;
+    common.unreached.forget(to.named);
+    // Before a byte is sent: what may be said, and about whom, depends on it.
+    if !is_as_before() {
+        return Err(NotOpened::Moved);
+    }
+    let host = match authority.host() {
+        RelayHost::Name(name) => name.as_str(),
+        // No certificate stands for an onion service; its name is its key.
+        RelayHost::Onion(_) => return Ok(stream),
+    };
+    let secured = match way {
+        Way::Plain => return Ok(stream),
+        Way::Verified | Way::Insisted => common.tls.verified(host, stream).await,
+        Way::Unverified => common.tls.unverified(host, stream).await,
+    };
+    secured.map_err(|error| {
+        let Some(cause) = reasons::of_tls(&error) else { return RelayDown::Unreachable.into() };
+        tracing::info!("a relay has no TLS, or no certificate that is good for its name");
+        common.unreached.note(to.named, cause);
+        if way == Way::Insisted { RelayDown::Safety } else { RelayDown::NotPrivate }.into()
+    })
+}
+
+/// HTTP/2 on one stream. There is no second: when it ends, so do all calls, and
+/// nothing is ever sent on a connection whose relay has not proved its key.
+// req: RLY-08
+async fn client(
+    times: &Times,
+    authority: &Authority,
+    way: Way,
+    stream: Watched,
+) -> Result<Client, RelayDown> {
+    let is_secured = way != Way::Plain && matches!(authority.host(), RelayHost::Name(_));
+    // The first is for tonic, which would make TLS of the other itself.
+    let endpoint = Endpoint::from(uri("http", authority)?)
+        .origin(uri(if is_secured { "https" } else { "http" }, authority)?)
+        .initial_stream_window_size(STREAM_WINDOW_BYTES)
+        .initial_connection_window_size(CONNECTION_WINDOW_BYTES)
+        .http2_max_header_list_size(HEADER_BYTES_MAX)
+        .http2_keep_alive_interval(times.ping_every)
+        .keep_alive_timeout(times.ping)
+        .keep_alive_while_idle(true);
+    let only = Mutex::new(Some(stream));
+    let connector = tower::service_fn(move |_: Uri| {
+        let stream = only.lock().unwrap_or_else(PoisonError::into_inner).take();
+        let stream = stream.map(TokioIo::new);
+        async move { stream.ok_or_else(|| io::Error::from(io::ErrorKind::NotConnected)) }
+    });
+    let connecting = timeout(times.connect, endpoint.connect_with_connector(connector));
+    match connecting.await {
+        Ok(Ok(channel)) => {
+            Ok(RelayServiceClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX))
+        }
+        _ => Err(RelayDown::Unreachable),
+    }
+}
+
+fn uri(scheme: &str, authority: &Authority) -> Result<Uri, RelayDown> {
+    let port = authority.port();
+    let text = match authority.host() {
+        RelayHost::Name(name) if name.parse::<Ipv6Addr>().is_ok() => format!("[{name}]:{port}"),
+        RelayHost::Name(name) => format!("{name}:{port}"),
+        // Whoever dials it knows its name; the service behind it needs none.
+        RelayHost::Onion(_) => format!("relay.onion:{port}"),
+    };
+    let uri = Uri::builder().scheme(scheme).authority(text).path_and_query("/").build();
+    uri.map_err(|_| RelayDown::Unreachable)
+}
+
+async fn prove(
+    client: &mut Client,
+    authority: &Authority,
+    pinned: Option<&RelayKey>,
+) -> Result<Info, RelayDown> {
+    let nonce: [u8; NONCE_BYTES] = OsEntropy.bytes();
+    let bytes = AuthorityBytes::try_from(authority.to_bytes()).expect("an authority's length");
+    let question = InfoQuestion { nonce, authority: bytes };
+    let answer = client
+        .get_info(v1::GetInfoRequest::from(question))
+        .await
+        .map_err(|status| of_first_status(&status))?;
+    let info = Info::try_from(answer.into_inner()).map_err(|_| RelayDown::Protocol)?;
+    let pinned = *pinned.unwrap_or(&info.relay_key);
+    // req: RLY-08, TOR-35, TOR-39
+    if !is_proved(&info, &pinned, &nonce, authority) {
+        return Err(RelayDown::OtherKey);
+    }
+    // req: VER-02
+    if !info.versions.contains(&VERSION) {
+        return Err(RelayDown::Protocol);
+    }
+    Ok(info)
+}
+
+fn is_proved(
+    info: &Info,
+    pinned: &RelayKey,
+    nonce: &[u8; NONCE_BYTES],
+    authority: &Authority,
+) -> bool {
+    let claim = InfoClaim {
+        nonce,
+        authority,
+        now: info.now,
+        epoch: info.epoch,
+        versions: &info.versions,
+        onion: info.onion,
+    };
+    info::verify(pinned, &claim, &Signature::from_bytes(info.signature)).is_ok()
+}

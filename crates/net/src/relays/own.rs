@@ -1,0 +1,174 @@
+//! The relays of the settings: where they are, and pinning their keys.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use tokio::task::AbortHandle;
+use tortalk_api::protocol::RelayState;
+use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
+use tortalk_mesh::relay::RelayDown;
+use tortalk_model::RelayKey;
+use tortalk_settings::{HostPort, RelayUrl, Settings};
+use tortalk_tor::onion_name;
+
+use super::backoff::Waits;
+use super::{Common, Relays, Told, Ways, pin};
+use crate::event::{EventSender, NetEvent};
+
+/// A relay of the settings.
+#[derive(Debug, Clone)]
+pub struct OwnRelay {
+    /// As it stands there.
+    pub url: RelayUrl,
+    /// Its host and port.
+    pub authority: Authority,
+    /// The key that is pinned; `None` until the relay has shown one.
+    pub key: Option<RelayKey>,
+    /// Why there is no key.
+    pub trouble: Option<RelayDown>,
+    /// What listeners were told of it last; `None` until there was something.
+    pub told: Option<RelayState>,
+}
+
+impl OwnRelay {
+    /// As the machine knows it; `None` while its key is not known.
+    pub fn address(&self) -> Option<RelayAddress> {
+        let (host, port) = (self.authority.host().clone(), self.authority.port());
+        RelayAddress::new(host, port, self.key?).ok()
+    }
+}
+
+/// The relays of the settings, in their order.
+pub fn own_relays(settings: &Settings) -> Vec<OwnRelay> {
+    let relays = settings.all_relays().into_iter();
+    let own = relays.filter_map(|relay| {
+        let authority = authority(&relay.url.at)?;
+        let pinned = relay.key.map(tortalk_keys::relay_from_bytes);
+        // A key that is none is nobody's.
+        let trouble = matches!(pinned, Some(Err(_))).then_some(RelayDown::OtherKey);
+        let key = pinned.and_then(Result::ok);
+        Some(OwnRelay { url: relay.url, authority, key, trouble, told: None })
+    });
+    own.collect()
+}
+
+/// Whether one of them is reached through Tor alone.
+pub fn has_onion(relays: &[OwnRelay]) -> bool {
+    relays.iter().any(|own| matches!(own.authority.host(), RelayHost::Onion(_)))
+}
+
+/// What the settings say of how relays are spoken to.
+pub(crate) fn ways(settings: &Settings) -> Ways {
+    let relays = settings.all_relays().into_iter();
+    let told = relays.filter_map(|relay| {
+        let onion = relay.onion.as_ref().and_then(authority);
+        let authority = authority(&relay.url.at)?;
+        Some(Told { authority, scheme: relay.url.scheme, insecure: relay.insecure, onion })
+    });
+    Ways::new(told.collect())
+}
+
+/// Learning the key of a relay, for as long as this lives.
+pub(super) struct Pinning {
+    url: RelayUrl,
+    task: AbortHandle,
+}
+
+impl Drop for Pinning {
+    fn drop(&mut self) {
+        self.task.abort();
+    }
+}
+
+impl Relays {
+    /// Asks those of the user's relays for their keys that have none yet, and no others
+    /// from now on.
+    pub fn pin(&mut self, own: &[OwnRelay], settings_file: &Path) {
+        let lacking: Vec<&OwnRelay> = own.iter().filter(|own| own.key.is_none()).collect();
+        self.pinning.retain(|pinning| lacking.iter().any(|own| own.url == pinning.url));
+        for own in lacking {
+            // Trouble from the start is a key in the settings that is none.
+            let asked = self.pinning.iter().any(|pinning| pinning.url == own.url);
+            if asked || own.trouble.is_some() {
+                continue;
+            }
+            let (common, to_engine) = (Arc::clone(&self.common), self.to_engine.clone());
+            let asking = pin_own(common, own.clone(), settings_file.to_owned(), to_engine);
+            let task = self.runtime.spawn(asking).abort_handle();
+            self.pinning.push(Pinning { url: own.url.clone(), task });
+        }
+    }
+
+    /// The user's relays are spoken to in other ways from now on.
+    pub fn change_ways(&self, settings: &Settings) {
+        self.common.ways.replace(ways(settings));
+    }
+}
+
+impl Common {
+    /// Keeps the onion service of a relay of the user's in the settings.
+    pub(super) fn keep_onion(&self, relay: &Authority, onion: &Authority) {
+        let (Some(url), RelayHost::Onion(public)) = (self.ways.url_of(relay), onion.host()) else {
+            return;
+        };
+        let at = HostPort { host: onion_name::of_key(public), port: onion.port() };
+        let file = self.settings_file.clone();
+        tokio::task::spawn_blocking(move || {
+            if let Err(error) = tortalk_settings::keep_onion(&file, &url, &at) {
+                tracing::warn!("the onion service of a relay is not kept: {error}");
+            }
+        });
+    }
+}
+
+/// Asks each relay that has no key yet, until it has shown one; writes that
+/// into the settings and tells the engine.
+async fn pin_own(
+    common: Arc<Common>,
+    own: OwnRelay,
+    settings_file: PathBuf,
+    to_engine: EventSender,
+) {
+    let OwnRelay { url, authority, .. } = own;
+    let mut waits = Waits::new(&common.times);
+    let mut told = None;
+    loop {
+        let learned = pin::learn(&common, &authority).await;
+        let outcome = learned.as_ref().map(|_| ()).map_err(|why| *why);
+        if let Ok(address) = &learned {
+            let (url, key) = (url.clone(), *address.key().as_bytes());
+            let file = settings_file.clone();
+            let writing = move || tortalk_settings::pin_relay(&file, &url, &key);
+            match tokio::task::spawn_blocking(writing).await {
+                Ok(Ok(_)) => {}
+                // Whoever answers at the next start would be believed again.
+                Ok(Err(error)) => tracing::warn!("the key of a relay is not kept: {error}"),
+                Err(_) => tracing::error!("a part of the node has crashed: please report it"),
+            }
+        }
+        if told.replace(outcome) != Some(outcome) {
+            let authority = authority.clone();
+            if to_engine.send(NetEvent::OwnRelay { authority, learned }).await.is_err() {
+                return;
+            }
+        }
+        if outcome.is_ok() {
+            return;
+        }
+        tokio::time::sleep(waits.draw()).await;
+    }
+}
+
+fn is_onion(at: &HostPort) -> bool {
+    at.host.ends_with(".onion")
+}
+
+/// Where a relay of the settings is; `None` for what no card could name.
+pub fn authority(at: &HostPort) -> Option<Authority> {
+    let host = if is_onion(at) {
+        RelayHost::Onion(onion_name::to_key(&at.host)?)
+    } else {
+        RelayHost::Name(at.host.clone())
+    };
+    Authority::new(host, at.port).ok()
+}

@@ -1,0 +1,153 @@
+//! Why relays are not reached or not used, for people: the machine does the same whatever
+//! the reason.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use tokio_rustls::rustls::pki_types::UnixTime;
+use tokio_rustls::rustls::{AlertDescription, CertificateError, Error as TlsError};
+use tortalk_api::protocol::Unreached;
+use tortalk_keys::relay::Authority;
+use tortalk_mesh::relay::RelayDown;
+use tortalk_model::UnixMillis;
+use tortalk_tor::socks::ConnectError;
+
+use super::tls::NoAuthorities;
+
+/// Relays whose reason is kept; a user has far fewer.
+const KEPT_MAX: usize = 64;
+
+/// The last reason of each relay that is not reached or not used.
+#[derive(Debug, Default)]
+pub(crate) struct Reasons(Mutex<BTreeMap<Authority, Cause>>);
+
+/// A reason, before it is known whose clock is right.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    Plain(Unreached),
+    /// By this machine's clock the certificate was good until then.
+    GoodUntil(UnixMillis),
+    /// By this machine's clock it will be from then on.
+    GoodFrom(UnixMillis),
+}
+
+impl From<Unreached> for Cause {
+    fn from(reason: Unreached) -> Self {
+        Self::Plain(reason)
+    }
+}
+
+impl Cause {
+    /// What it comes to. `time` is that by the clocks of others, where there are any.
+    fn judge(self, time: Option<UnixMillis>) -> Unreached {
+        match (self, time) {
+            (Self::Plain(reason), _) => reason,
+            (Self::GoodUntil(end), Some(time)) if time <= end => Unreached::Clock,
+            (Self::GoodUntil(_), _) => Unreached::Expired,
+            // Hardly anybody serves one that does not hold yet.
+            (Self::GoodFrom(begin), Some(time)) if time < begin => Unreached::NotYetValid,
+            (Self::GoodFrom(_), _) => Unreached::Clock,
+        }
+    }
+}
+
+impl Reasons {
+    /// It is connected with.
+    pub(super) fn forget(&self, authority: &Authority) {
+        self.lock().remove(authority);
+    }
+
+    /// Why it is not.
+    pub(super) fn note(&self, authority: &Authority, cause: impl Into<Cause>) {
+        let mut reasons = self.lock();
+        if reasons.len() < KEPT_MAX || reasons.contains_key(authority) {
+            reasons.insert(authority.clone(), cause.into());
+        }
+    }
+
+    /// The reason, by a time that others agree on, where there are any.
+    pub(super) fn of(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
+        self.lock().get(authority).map(|cause| cause.judge(time))
+    }
+
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<Authority, Cause>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// What the machine is told.
+pub(super) fn down(error: &io::Error) -> RelayDown {
+    match of_dialling(error) {
+        Unreached::NoTor => RelayDown::NoTor,
+        _ => RelayDown::Unreachable,
+    }
+}
+
+/// Why there is no connection.
+pub(super) fn of_dialling(error: &io::Error) -> Unreached {
+    let inner = error.get_ref().and_then(|inner| inner.downcast_ref::<ConnectError>());
+    if let Some(ConnectError::NoTor | ConnectError::Broken(_)) = inner {
+        return Unreached::NoTor;
+    }
+    match error.kind() {
+        io::ErrorKind::ConnectionRefused => Unreached::Refused,
+        io::ErrorKind::TimedOut => Unreached::TimedOut,
+        io::ErrorKind::HostUnreachable | io::ErrorKind::NetworkUnreachable => Unreached::NoRoute,
+        io::ErrorKind::NotFound => Unreached::NoAddress,
+        io::ErrorKind::Unsupported => Unreached::NotDialled,
+        _ => Unreached::Other,
+    }
+}
+
+/// Why there is no TLS that may be used; `None` where the connection itself has failed.
+pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
+    if error.get_ref().is_some_and(|inner| inner.is::<NoAuthorities>()) {
+        return Some(Unreached::NoAuthorities.into());
+    }
+    let inner = error.get_ref().and_then(|inner| inner.downcast_ref::<TlsError>());
+    let Some(inner) = inner else {
+        let is_about_tls =
+            matches!(error.kind(), io::ErrorKind::InvalidData | io::ErrorKind::InvalidInput);
+        return is_about_tls.then_some(Unreached::OtherTls.into());
+    };
+    Some(match inner {
+        TlsError::InvalidCertificate(why) => of_certificate(why),
+        // No TLS record begins so: whoever answers speaks something else.
+        TlsError::InvalidMessage(_) => Unreached::NoTls.into(),
+        TlsError::AlertReceived(AlertDescription::UnrecognisedName) => Unreached::OtherName.into(),
+        _ => Unreached::OtherTls.into(),
+    })
+}
+
+fn of_certificate(why: &CertificateError) -> Cause {
+    let ms = |time: &UnixTime| UnixMillis(time.as_secs().saturating_mul(1_000));
+    match why {
+        CertificateError::ExpiredContext { not_after, .. } => Cause::GoodUntil(ms(not_after)),
+        CertificateError::Expired => Unreached::Expired.into(),
+        CertificateError::NotValidYetContext { not_before, .. } => Cause::GoodFrom(ms(not_before)),
+        CertificateError::NotValidYet => Unreached::Clock.into(),
+        CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
+            Unreached::OtherName.into()
+        }
+        // Whoever signs their own often makes one that is an authority, which is another
+        // fault to the library and none to people.
+        _ => Unreached::UnknownIssuer.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn whose_clock_is_wrong_is_told_by_those_of_others() {
+        let (end, begin) = (Cause::GoodUntil(UnixMillis(10)), Cause::GoodFrom(UnixMillis(10)));
+        assert_eq!(end.judge(None), Unreached::Expired);
+        assert_eq!(end.judge(Some(UnixMillis(11))), Unreached::Expired);
+        assert_eq!(end.judge(Some(UnixMillis(9))), Unreached::Clock);
+        assert_eq!(begin.judge(None), Unreached::Clock);
+        assert_eq!(begin.judge(Some(UnixMillis(11))), Unreached::Clock);
+        assert_eq!(begin.judge(Some(UnixMillis(9))), Unreached::NotYetValid);
+    }
+}

@@ -1,0 +1,11 @@
+//! The driver against real relays, and against what is none.
+#![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
+
+mod faults;
+mod hostile;
+mod isolation;
+mod nginx;
+mod real;
+mod real_tor;
+pub(super) mod support;
+mod tor;

@@ -1,0 +1,500 @@
+//! Relays through Tor: what is one node's is not to look like it.
+
+use std::collections::BTreeSet;
+use std::net::SocketAddr;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use tokio::time::{sleep, timeout};
+use tokio_rustls::rustls::RootCertStore;
+use tortalk_keys::relay::{RelayAddress, RelayHost};
+use tortalk_mesh::RelayAction;
+use tortalk_mesh::relay::{PullEnd, RelayDown, RelayInput};
+use tortalk_model::limits::relay::{TOR_CONNECTIONS_MAX, WINDOW_MAX};
+use tortalk_model::{EnvelopeId, Epoch, MailboxKey};
+use tortalk_settings::Scheme;
+
+use super::faults::{by_name, called, test_roots};
+use super::hostile::{Trick, fake};
+use super::support::{Bench, Owner, PATIENCE, QUICK, TestRelay, common, onion};
+use super::tor::{FakeTor, Manners, TorStream};
+use crate::relays::{Common, Times};
+
+fn through(tor: &FakeTor, times: Times) -> Common {
+    Common { dialler: Box::new(tor.clone()), ..common(times) }
+}
+
+/// A relay of ours that is up through Tor.
+async fn up(times: Times) -> (TestRelay, FakeTor, Bench) {
+    let relay = TestRelay::start().await;
+    let tor = FakeTor::new(relay.socket);
+    let bench = Bench::up(through(&tor, times), &relay.address).await;
+    (relay, tor, bench)
+}
+
+/// Where a relay on this machine listens.
+fn socket_of(address: &RelayAddress) -> SocketAddr {
+    let RelayHost::Name(ip) = address.host() else { panic!("an address") };
+    SocketAddr::new(ip.parse().unwrap(), address.port())
+}
+
+/// Waits until something is so that nobody tells of.
+async fn until(what: &str, mut is_so: impl FnMut() -> bool) {
+    let began = Instant::now();
+    while !is_so() {
+        assert!(began.elapsed() < PATIENCE, "never: {what}");
+        sleep(Duration::from_millis(5)).await;
+    }
+}
+
+/// The one connection on which this mailbox was spoken of.
+fn only(tor: &FakeTor, mailbox: &MailboxKey) -> std::sync::Arc<TorStream> {
+    let about = tor.about(mailbox);
+    assert_eq!(about.len(), 1);
+    about[0].clone()
+}
+
+// req: TOR-18
+#[tokio::test]
+async fn no_two_mailboxes_and_no_two_purposes_share_a_connection() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (address, key) = (&relay.address, relay.address.key());
+    let owners: Vec<Owner> = (1..=4).map(Owner::new).collect();
+    // The first two are ours, and somebody else's too: theirs are left there as well.
+    for owner in &owners[..2] {
+        bench.pull(address, owner).await;
+    }
+    let mut purges = Vec::new();
+    for owner in &owners {
+        let (envelope, purge_key) = owner.envelope();
+        bench.deposit(key, &envelope, &[]);
+        purges.push((owner.mailbox(), purge_key));
+        bench.relays.apply(RelayAction::GetCard { relay: key, mailbox: owner.mailbox() });
+    }
+    let mut answers = 0;
+    while answers < 8 {
+        answers += match bench.next().await {
+            RelayInput::Stored { receipt, .. } => receipt.ids.len(),
+            RelayInput::Refused { .. } | RelayInput::CardFound { .. } => 1,
+            RelayInput::Pulled { .. } => 0,
+            other => panic!("{other:?}"),
+        };
+    }
+    // All at once, as a direct relay gets them.
+    bench.relays.apply(RelayAction::Purge { relay: key, keys: purges });
+    sleep(Duration::from_millis(200)).await;
+    let streams = tor.streams();
+    for stream in &streams {
+        let about: Vec<_> = owners.iter().filter(|owner| stream.names(&owner.mailbox())).collect();
+        assert_eq!(about.len(), 1, "each is about one");
+    }
+    for (n, stream) in streams.iter().enumerate() {
+        let is_other = |other: &TorStream| other.credentials != stream.credentials;
+        assert!(streams[..n].iter().all(|other| is_other(other)), "each has a circuit of its own");
+    }
+    for (owner, purposes) in owners.iter().zip([3, 3, 2, 2]) {
+        assert_eq!(tor.about(&owner.mailbox()).len(), purposes);
+    }
+}
+
+// req: TOR-56
+#[tokio::test]
+async fn the_loss_of_one_connection_is_nothing_to_the_others() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (one, two) = (Owner::new(1), Owner::new(2));
+    bench.pull(&relay.address, &one).await;
+    bench.pull(&relay.address, &two).await;
+    let (first, second) = (only(&tor, &one.mailbox()), only(&tor, &two.mailbox()));
+    for round in 2..=4 {
+        tor.about(&one.mailbox()).last().unwrap().cut();
+        match bench.next().await {
+            RelayInput::PullEnded { mailbox, why, .. } => {
+                assert_eq!((mailbox, why), (one.mailbox(), PullEnd::Again));
+            }
+            other => panic!("{other:?}"),
+        }
+        assert!(bench.is_quiet(Duration::from_millis(100)).await, "nothing else");
+        assert!(second.is_open());
+        assert_eq!(tor.streams().len(), round, "and nothing begins");
+        bench.pull(&relay.address, &one).await;
+        assert_eq!(tor.streams().len(), round + 1);
+        let again = tor.streams().pop().unwrap();
+        assert_eq!(again.credentials, first.credentials, "it is the same mailbox's");
+    }
+    let (envelope, _) = two.envelope();
+    bench.deposit(relay.address.key(), &envelope, &two.stamp(&envelope));
+    let both = [bench.next().await, bench.next().await];
+    assert!(both.iter().any(|input| matches!(input, RelayInput::Pulled { .. })));
+}
+
+// req: TOR-56
+#[tokio::test]
+async fn a_thousand_envelopes_are_left_once_each_whatever_is_cut() {
+    const COUNT: usize = 1_000;
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (key, owner) = (relay.address.key(), Owner::new(1));
+    bench.pull(&relay.address, &owner).await;
+    bench.relays.apply(RelayAction::StopPull { relay: key, mailbox: owner.mailbox() });
+    let envelopes: Vec<_> = (0..COUNT).map(|_| owner.envelope().0).collect();
+    let mut waiting = envelopes.iter();
+    let (mut left, mut stored, mut cuts) = (0, BTreeSet::new(), 0);
+    while stored.len() < COUNT {
+        while left < stored.len() + WINDOW_MAX
+            && let Some(envelope) = waiting.next()
+        {
+            bench.deposit(key, envelope, &owner.stamp(envelope));
+            left += 1;
+        }
+        if stored.len() > 200 * cuts {
+            cuts += 1;
+            tor.open().iter().for_each(|stream| stream.cut());
+        }
+        match bench.next().await {
+            RelayInput::Stored { receipt, .. } => {
+                super::support::verify(&key, &receipt);
+                stored.extend(receipt.ids);
+            }
+            other => panic!("{other:?}"),
+        }
+    }
+    assert!(cuts >= 4);
+    let all: BTreeSet<EnvelopeId> = envelopes.iter().map(tortalk_model::Envelope::id).collect();
+    assert_eq!(stored, all);
+    bench.pull(&relay.address, &owner).await;
+    let mut pulled = Vec::new();
+    while pulled.len() < COUNT {
+        let (up_to, id) = bench.pulled().await;
+        pulled.push(id);
+        bench.relays.apply(RelayAction::Ack { relay: key, mailbox: owner.mailbox(), up_to });
+    }
+    assert!(bench.is_quiet(Duration::from_millis(200)).await, "none is there twice");
+    assert_eq!(pulled.into_iter().collect::<BTreeSet<_>>(), all);
+}
+
+#[tokio::test]
+async fn cards_and_purges_are_asked_for_again_after_a_loss() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (key, mailbox) = (relay.address.key(), Owner::new(1).mailbox());
+    bench.pull(&relay.address, &Owner::new(2)).await;
+    for _ in 0..10 {
+        bench.relays.apply(RelayAction::GetCard { relay: key, mailbox });
+        tor.about(&mailbox).iter().for_each(|stream| stream.cut());
+        assert!(matches!(bench.next().await, RelayInput::CardFound { drop: None, .. }));
+    }
+}
+
+#[tokio::test]
+async fn a_relay_that_is_gone_is_down_and_comes_back() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (address, owner) = (relay.address.clone(), Owner::new(1));
+    bench.pull(&address, &owner).await;
+    bench.pull(&address, &Owner::new(2)).await;
+    let (folder, socket) = relay.kill().await;
+    for _ in 0..2 {
+        assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+    }
+    // Nobody has tried yet. Now the machine wants a stream again.
+    bench.relays.apply(RelayAction::Pull { relay: address.key(), mailbox: owner.mailbox() });
+    assert_eq!(bench.down().await, RelayDown::Unreachable);
+    assert!(bench.is_quiet(QUICK.wait_max * 3).await);
+    let _relay = TestRelay::start_at(folder, socket, None).await;
+    assert!(matches!(bench.next().await, RelayInput::Up { through_tor: true, .. }));
+    bench.pull(&address, &owner).await;
+    assert_eq!(tor.open().len(), 1);
+}
+
+// req: TOR-17
+#[tokio::test]
+async fn a_password_grows_old_and_its_connection_with_it() {
+    let password = Duration::from_secs(2);
+    let (relay, tor, mut bench) = up(Times { password, ..QUICK }).await;
+    let owner = Owner::new(1);
+    let began = Instant::now();
+    bench.pull(&relay.address, &owner).await;
+    assert!(matches!(bench.next().await, RelayInput::PullEnded { why: PullEnd::Again, .. }));
+    assert!(began.elapsed() <= password + Duration::from_secs(1), "{:?}", began.elapsed());
+    bench.pull(&relay.address, &owner).await;
+    let streams = tor.about(&owner.mailbox());
+    assert_ne!(streams[0].credentials, streams[1].credentials);
+    assert!(!streams[0].is_open());
+}
+
+// req: TOR-58
+#[tokio::test]
+async fn new_circuits_come_one_after_the_other() {
+    let renewal = Duration::from_secs(2);
+    let (relay, tor, mut bench) = up(Times { renewal, ..QUICK }).await;
+    let owners: Vec<Owner> = (1..=5).map(Owner::new).collect();
+    for owner in &owners {
+        bench.pull(&relay.address, owner).await;
+    }
+    let began = Instant::now();
+    tor.want_new_circuits();
+    let mut ended = Vec::new();
+    for _ in &owners {
+        assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+        ended.push(began.elapsed());
+    }
+    assert!(ended[4] <= renewal + Duration::from_secs(1), "{ended:?}");
+    assert!(ended[4] - ended[0] >= Duration::from_millis(100), "{ended:?}");
+    for owner in &owners {
+        bench.pull(&relay.address, owner).await;
+        let streams = tor.about(&owner.mailbox());
+        assert_ne!(streams[0].credentials, streams[1].credentials);
+    }
+}
+
+// req: TOR-19
+#[tokio::test]
+async fn there_are_at_most_64_connections_with_relays_of_others() {
+    let relay = TestRelay::start().await;
+    let (tor, key) = (FakeTor::new(relay.socket), relay.address.key());
+    let mut bench = Bench::new(through(&tor, QUICK));
+    bench.relays.apply(RelayAction::Connect { address: relay.address.clone(), own: false });
+    assert!(matches!(bench.next().await, RelayInput::Up { .. }));
+    let mailboxes: Vec<_> = (1..=TOR_CONNECTIONS_MAX + 20)
+        .map(|n| Owner::new(u8::try_from(n).unwrap()).mailbox())
+        .collect();
+    for mailbox in &mailboxes {
+        bench.relays.apply(RelayAction::GetCard { relay: key, mailbox: *mailbox });
+    }
+    for _ in &mailboxes {
+        assert!(matches!(bench.next().await, RelayInput::CardFound { .. }));
+        assert!(tor.open().len() <= TOR_CONNECTIONS_MAX);
+    }
+    assert!(tor.streams().len() > TOR_CONNECTIONS_MAX, "who had finished made room");
+}
+
+#[tokio::test]
+async fn without_tor_people_hear_that_and_with_it_all_goes_on_at_once() {
+    let relay = TestRelay::start().await;
+    let tor = FakeTor::new(relay.socket);
+    tor.behave(Manners::Lacks);
+    // A wait would outlast the test.
+    let times = Times { wait_min: Duration::from_secs(300), ..Times::THROUGH_TOR };
+    let mut bench = Bench::new(through(&tor, times));
+    let connect = RelayAction::Connect { address: relay.address.clone(), own: true };
+    bench.relays.apply(connect);
+    assert_eq!(bench.down().await, RelayDown::NoTor);
+    let reason = bench.relays.reason(&relay.address.authority(), None);
+    assert_eq!(reason, Some(tortalk_api::protocol::Unreached::NoTor));
+    tor.behave(Manners::Connects);
+    assert!(matches!(bench.next().await, RelayInput::Up { .. }));
+    assert_eq!(bench.relays.reason(&relay.address.authority(), None), None);
+}
+
+// req: RLC-28
+#[tokio::test]
+async fn what_cannot_be_left_is_handed_back_and_the_relay_stays_up() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (one, two) = (Owner::new(1), Owner::new(2));
+    bench.pull(&relay.address, &one).await;
+    tor.behave(Manners::Refuses);
+    let (envelope, _) = two.envelope();
+    bench.deposit(relay.address.key(), &envelope, &[]);
+    match bench.next().await {
+        RelayInput::Unanswered { envelope_id, .. } => assert_eq!(envelope_id, envelope.id()),
+        other => panic!("{other:?}"),
+    }
+    tor.behave(Manners::Connects);
+    bench.deposit(relay.address.key(), &envelope, &[]);
+    assert!(matches!(bench.next().await, RelayInput::Refused { .. }));
+}
+
+#[tokio::test]
+async fn what_does_nothing_ends_and_is_made_again_when_it_is_needed() {
+    let idle = Duration::from_millis(100);
+    let relay = TestRelay::start().await;
+    let (tor, key) = (FakeTor::new(relay.socket), relay.address.key());
+    let mut bench = Bench::new(through(&tor, Times { idle, ..QUICK }));
+    bench.relays.apply(RelayAction::Connect { address: relay.address.clone(), own: false });
+    assert!(matches!(bench.next().await, RelayInput::Up { .. }));
+    for _ in 0..3 {
+        until("nothing is open", || tor.open().is_empty()).await;
+        let mailbox = Owner::new(1).mailbox();
+        bench.relays.apply(RelayAction::GetCard { relay: key, mailbox });
+        assert!(matches!(bench.next().await, RelayInput::CardFound { .. }));
+    }
+    assert!(bench.is_quiet(idle * 3).await, "it is up all the while");
+}
+
+// req: TOR-63
+#[tokio::test]
+async fn another_life_that_one_alone_is_told_of_is_none() {
+    let (address, _) = fake(Trick::OneOtherLife).await;
+    let tor = FakeTor::new(socket_of(&address));
+    let mut bench = Bench::up(through(&tor, QUICK), &address).await;
+    let owner = Owner::new(1);
+    bench.pull(&address, &owner).await;
+    tor.streams()[0].cut();
+    assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+    bench.pull(&address, &owner).await;
+    until("somebody asks who is nobody yet", || tor.streams().len() == 3).await;
+    assert!(bench.is_quiet(Duration::from_millis(200)).await);
+    assert_eq!((tor.streams().len(), tor.open().len()), (3, 1));
+}
+
+// req: TOR-63
+#[tokio::test]
+async fn another_life_that_everybody_is_told_of_counts_when_nobody_has_the_old_one() {
+    let (address, _) = fake(Trick::OtherLife).await;
+    let tor = FakeTor::new(socket_of(&address));
+    let mut bench = Bench::up(through(&tor, QUICK), &address).await;
+    let (one, two) = (Owner::new(1), Owner::new(2));
+    bench.pull(&address, &one).await;
+    bench.pull(&address, &two).await;
+    assert!(bench.is_quiet(Duration::from_millis(200)).await);
+    assert_eq!(tor.streams().len(), 2, "the first has seen no other life");
+    tor.streams()[0].cut();
+    // The machine hears of both, in whatever order.
+    let both = [bench.next().await, bench.next().await];
+    assert!(both.iter().any(|input| matches!(input, RelayInput::PullEnded { .. })), "{both:?}");
+    let anew = |input: &RelayInput| match input {
+        RelayInput::Anew { epoch, .. } => *epoch == Epoch::from_bytes([7; 16]),
+        _ => false,
+    };
+    assert!(both.iter().any(anew), "{both:?}");
+    assert!(tor.streams()[1].is_open());
+    bench.pull(&address, &one).await;
+    assert!(bench.is_quiet(Duration::from_millis(200)).await, "once");
+}
+
+// req: RLC-28
+#[tokio::test]
+async fn a_mailbox_about_which_a_relay_says_nothing_loses_its_connection_alone() {
+    let (address, _) = fake(Trick::NeverAnswers).await;
+    let tor = FakeTor::new(socket_of(&address));
+    let times = Times { answer: Duration::from_millis(300), ..QUICK };
+    let mut bench = Bench::up(through(&tor, times), &address).await;
+    bench.pull(&address, &Owner::new(1)).await;
+    let (envelope, _) = Owner::new(2).envelope();
+    let began = Instant::now();
+    bench.deposit(address.key(), &envelope, &[]);
+    match bench.next().await {
+        RelayInput::Unanswered { envelope_id, .. } => assert_eq!(envelope_id, envelope.id()),
+        other => panic!("{other:?}"),
+    }
+    assert!(began.elapsed() >= times.answer);
+    tor.streams()[1].ended().await;
+    assert!(bench.is_quiet(Duration::from_millis(200)).await);
+    assert!(tor.streams()[0].is_open());
+}
+
+// req: TOR-05
+#[tokio::test]
+async fn through_tor_nothing_insecure_is_spoken_to_whatever_the_user_allowed() {
+    let relay = TestRelay::start_with_tls().await;
+    let address = called("relay.test", &relay);
+    for (scheme, dialled) in [(Scheme::Http, 0), (Scheme::Https, 1)] {
+        let tor = FakeTor::new(relay.socket);
+        // Nobody stands for its certificate.
+        let (direct, _) = by_name(&relay, vec![(scheme, true)], RootCertStore::empty());
+        let mut bench = Bench::new(Common { dialler: Box::new(tor.clone()), ..direct });
+        bench.relays.apply(RelayAction::Connect { address: address.clone(), own: true });
+        assert_eq!(bench.down().await, RelayDown::Safety, "{scheme:?}");
+        assert_eq!(tor.streams().len().min(1), dialled);
+        assert!(tor.streams().iter().all(|stream| !stream.names(&Owner::new(1).mailbox())));
+    }
+    let tor = FakeTor::new(relay.socket);
+    let (direct, _) = by_name(&relay, vec![(Scheme::Https, true)], test_roots());
+    Bench::up(Common { dialler: Box::new(tor.clone()), ..direct }, &address).await;
+}
+
+// req: TOR-39, TOR-38
+#[tokio::test]
+async fn a_relays_onion_service_is_dialled_once_two_have_heard_of_it() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let owners: Vec<Owner> = (1..=3).map(Owner::new).collect();
+    for owner in &owners {
+        // The relay takes no proof that names another authority than it was asked for.
+        bench.pull(&relay.address, owner).await;
+    }
+    let dialled: Vec<_> = tor.streams().iter().map(|stream| stream.dialled.clone()).collect();
+    let named = relay.address.authority();
+    assert_eq!(dialled, [named.clone(), named.clone(), onion()]);
+    // The others come to it when they connect again, and not before.
+    assert_eq!(tor.open().len(), 3);
+    tor.streams()[0].cut();
+    assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+    bench.pull(&relay.address, &owners[0]).await;
+    assert_eq!(tor.streams()[3].dialled, onion());
+    // It has gone: the relay's name leads there still.
+    tor.behave(Manners::RefusesOnions);
+    tor.streams()[3].cut();
+    assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
+    bench.pull(&relay.address, &owners[0]).await;
+    assert_eq!(tor.streams()[4].dialled, named);
+}
+
+// req: TOR-39
+#[tokio::test]
+async fn whoever_is_behind_the_onion_service_has_to_have_the_relays_key() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (false_relay, calls) = fake(Trick::OtherSecret).await;
+    tor.lead_onions_to(socket_of(&false_relay));
+    for owner in [Owner::new(1), Owner::new(2), Owner::new(3)] {
+        bench.pull(&relay.address, &owner).await;
+    }
+    let dialled: Vec<_> = tor.streams().iter().map(|stream| stream.dialled.clone()).collect();
+    assert_eq!(dialled[2..], [onion(), onion(), onion(), relay.address.authority()]);
+    assert_eq!(calls.load(Ordering::SeqCst), 0, "it was told nothing");
+}
+
+// req: TOR-35
+#[tokio::test]
+async fn an_onion_service_that_the_relay_did_not_sign_for_is_none() {
+    let (address, _) = fake(Trick::OnionPutIn).await;
+    let tor = FakeTor::new(socket_of(&address));
+    let mut bench = Bench::new(through(&tor, QUICK));
+    bench.relays.apply(RelayAction::Connect { address: address.clone(), own: true });
+    assert_eq!(bench.down().await, RelayDown::OtherKey);
+    until("it was tried again", || tor.streams().len() > 4).await;
+    assert!(tor.streams().iter().all(|stream| stream.dialled == address.authority()));
+}
+
+// req: TOR-36
+#[tokio::test]
+async fn the_onion_service_of_an_own_relay_is_dialled_from_the_start_on_next_time() {
+    let relay = TestRelay::start().await;
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("settings.toml");
+    let url = format!("http://{}", relay.socket);
+    std::fs::write(&file, format!("[[relays]]\nurl = \"{url}\"\n")).unwrap();
+    let common = |tor: &FakeTor| {
+        let settings = tortalk_settings::Settings::load(&file).unwrap();
+        let (ways, settings_file) = (crate::relays::own::ways(&settings), file.clone());
+        Common { ways, settings_file, ..through(tor, QUICK) }
+    };
+    let tor = FakeTor::new(relay.socket);
+    let mut bench = Bench::up(common(&tor), &relay.address).await;
+    for owner in [Owner::new(1), Owner::new(2)] {
+        bench.pull(&relay.address, &owner).await;
+    }
+    until("it is kept", || std::fs::read_to_string(&file).unwrap().contains("onion = ")).await;
+    let tor = FakeTor::new(relay.socket);
+    Bench::up(common(&tor), &relay.address).await;
+    assert_eq!(tor.streams()[0].dialled, onion());
+}
+
+#[tokio::test]
+async fn what_was_acknowledged_last_counts_when_the_node_ends() {
+    let (relay, tor, mut bench) = up(QUICK).await;
+    let (key, owner) = (relay.address.key(), Owner::new(1));
+    bench.pull(&relay.address, &owner).await;
+    let (envelope, _) = owner.envelope();
+    bench.deposit(key, &envelope, &owner.stamp(&envelope));
+    let both = [bench.next().await, bench.next().await];
+    let up_to = both.iter().find_map(|input| match input {
+        RelayInput::Pulled { seq, .. } => Some(*seq),
+        _ => None,
+    });
+    let ack = RelayAction::Ack { relay: key, mailbox: owner.mailbox(), up_to: up_to.unwrap() };
+    bench.relays.apply(ack);
+    let Bench { relays, inputs, mut gone } = bench;
+    drop((relays, inputs));
+    timeout(PATIENCE, gone.recv()).await.unwrap();
+    until("all are closed", || tor.open().is_empty()).await;
+    let mut bench = Bench::up(common(QUICK), &relay.address).await;
+    bench.pull(&relay.address, &owner).await;
+    assert!(bench.is_quiet(Duration::from_millis(200)).await);
+}

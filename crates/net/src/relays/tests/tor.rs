@@ -1,0 +1,203 @@
+//! A Tor for the tests: connections that it says go through Tor, each of which can be cut and
+//! looked into.
+
+use std::io;
+use std::net::SocketAddr;
+use std::sync::{Arc, Mutex};
+
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, DuplexStream};
+use tokio::net::TcpStream;
+use tokio::sync::{Notify, watch};
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_model::MailboxKey;
+use tortalk_testkit::holds;
+use tortalk_tor::socks::{ConnectError, Credentials};
+
+use crate::egress::{Guard, Guarded};
+use crate::relays::Dialler;
+use crate::relays::dial::{Dialling, Waiting};
+
+#[derive(Clone)]
+pub(super) struct FakeTor(Arc<Inner>);
+
+struct Inner {
+    relay: SocketAddr,
+    /// Where onion services lead; to the relay when it is not set.
+    onions: Mutex<Option<SocketAddr>>,
+    streams: Mutex<Vec<Arc<TorStream>>>,
+    /// What becomes of the next connections.
+    manners: Mutex<Manners>,
+    circuits: watch::Sender<u64>,
+    works: watch::Sender<bool>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Manners {
+    Connects,
+    Refuses,
+    RefusesOnions,
+    /// There is no Tor.
+    Lacks,
+}
+
+/// One connection.
+pub(super) struct TorStream {
+    pub(super) dialled: Authority,
+    pub(super) credentials: Credentials,
+    /// What the node has said on it.
+    said: Mutex<Vec<u8>>,
+    cut: Notify,
+    open: watch::Sender<bool>,
+}
+
+impl TorStream {
+    /// Whether something about this mailbox was said.
+    pub(super) fn names(&self, mailbox: &MailboxKey) -> bool {
+        holds(&self.said.lock().unwrap(), mailbox.as_bytes())
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        *self.open.borrow()
+    }
+
+    pub(super) fn cut(&self) {
+        self.cut.notify_one();
+    }
+
+    /// Waits until it has ended, from whichever side.
+    pub(super) async fn ended(&self) {
+        self.open.subscribe().wait_for(|open| !open).await.unwrap();
+    }
+}
+
+/// Tells at once that the node has closed its end.
+struct NodesEnd(Arc<TorStream>);
+
+impl Guard<DuplexStream> for NodesEnd {}
+
+impl Drop for NodesEnd {
+    fn drop(&mut self) {
+        self.0.open.send_replace(false);
+    }
+}
+
+impl FakeTor {
+    pub(super) fn new(relay: SocketAddr) -> Self {
+        Self(Arc::new(Inner {
+            relay,
+            onions: Mutex::default(),
+            streams: Mutex::default(),
+            manners: Mutex::new(Manners::Connects),
+            circuits: watch::channel(0).0,
+            works: watch::channel(true).0,
+        }))
+    }
+
+    /// All that were ever made.
+    pub(super) fn streams(&self) -> Vec<Arc<TorStream>> {
+        self.0.streams.lock().unwrap().clone()
+    }
+
+    pub(super) fn open(&self) -> Vec<Arc<TorStream>> {
+        self.streams().into_iter().filter(|stream| stream.is_open()).collect()
+    }
+
+    /// Those on which something about this mailbox was said.
+    pub(super) fn about(&self, mailbox: &MailboxKey) -> Vec<Arc<TorStream>> {
+        self.streams().into_iter().filter(|stream| stream.names(mailbox)).collect()
+    }
+
+    pub(super) fn behave(&self, manners: Manners) {
+        *self.0.manners.lock().unwrap() = manners;
+        self.0.works.send_replace(manners != Manners::Lacks);
+    }
+
+    /// Somebody else is behind the onion services.
+    pub(super) fn lead_onions_to(&self, other: SocketAddr) {
+        *self.0.onions.lock().unwrap() = Some(other);
+    }
+
+    pub(super) fn want_new_circuits(&self) {
+        self.0.circuits.send_modify(|circuits| *circuits += 1);
+    }
+}
+
+impl Dialler for FakeTor {
+    fn is_through_tor(&self, _: &Authority) -> bool {
+        true
+    }
+
+    fn connect<'a>(
+        &'a self,
+        authority: &'a Authority,
+        credentials: &'a Credentials,
+    ) -> Dialling<'a> {
+        Box::pin(async move {
+            match *self.0.manners.lock().unwrap() {
+                Manners::RefusesOnions if matches!(authority.host(), RelayHost::Onion(_)) => {
+                    return Err(io::ErrorKind::HostUnreachable.into());
+                }
+                Manners::Connects | Manners::RefusesOnions => {}
+                Manners::Refuses => return Err(io::ErrorKind::HostUnreachable.into()),
+                Manners::Lacks => return Err(io::Error::other(ConnectError::NoTor)),
+            }
+            let is_onion = matches!(authority.host(), RelayHost::Onion(_));
+            let other = self.0.onions.lock().unwrap().filter(|_| is_onion);
+            let relay = TcpStream::connect(other.unwrap_or(self.0.relay)).await?;
+            relay.set_nodelay(true)?;
+            let stream = Arc::new(TorStream {
+                dialled: authority.clone(),
+                credentials: credentials.clone(),
+                said: Mutex::default(),
+                cut: Notify::new(),
+                open: watch::channel(true).0,
+            });
+            self.0.streams.lock().unwrap().push(Arc::clone(&stream));
+            let (ours, theirs) = tokio::io::duplex(64 * 1024);
+            let ours = Guarded::new(ours, NodesEnd(Arc::clone(&stream)));
+            tokio::spawn(async move {
+                tokio::select! {
+                    _ = pass_on(theirs, relay, &stream.said) => {}
+                    () = stream.cut.notified() => {}
+                }
+                stream.open.send_replace(false);
+            });
+            Ok(Box::new(ours) as _)
+        })
+    }
+
+    fn circuits(&self) -> watch::Receiver<u64> {
+        self.0.circuits.subscribe()
+    }
+
+    fn tor_returns(&self) -> Waiting<'_> {
+        Box::pin(async {
+            let mut works = self.0.works.subscribe();
+            works.wait_for(|works| !works).await.map(drop).unwrap();
+            works.wait_for(|works| *works).await.map(drop).unwrap();
+        })
+    }
+}
+
+/// Both ways until one of them ends, with a copy of what the node says.
+async fn pass_on(node: DuplexStream, relay: TcpStream, said: &Mutex<Vec<u8>>) -> io::Result<()> {
+    let (mut from_node, mut to_node) = tokio::io::split(node);
+    let (mut from_relay, mut to_relay) = relay.into_split();
+    let there = async {
+        let mut buffer = vec![0; 16 * 1024];
+        loop {
+            match from_node.read(&mut buffer).await? {
+                0 => return io::Result::Ok(()),
+                read => {
+                    said.lock().unwrap().extend(&buffer[..read]);
+                    to_relay.write_all(&buffer[..read]).await?;
+                }
+            }
+        }
+    };
+    let back = async { tokio::io::copy(&mut from_relay, &mut to_node).await.map(drop) };
+    tokio::select! {
+        ended = there => ended,
+        ended = back => ended,
+    }
+}

@@ -1,0 +1,80 @@
+//! Converts the Tor settings of a profile into options for `tortalk_tor`.
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::path::Path;
+
+use tortalk_settings::{HostPort, Settings, TorPort};
+use tortalk_tor::PortAddress;
+
+use crate::egress::LOCALHOST;
+
+/// The folder of the node's own Tor, in the profile's.
+pub const TOR_FOLDER: &str = "tor";
+
+/// Which Tor the settings want, and how.
+pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options {
+    let socks = settings.server.tor_socks.as_ref();
+    // A name would have to be asked for, which tells who listens that there is a Tor.
+    let name = socks.filter(|socks| port_address(socks).is_none());
+    tortalk_tor::Options {
+        folder: profile.join(TOR_FOLDER),
+        mistake: name.map(|name| {
+            format!(
+                "`tor_socks` in settings.toml has the name {name}, and no name is asked for: \
+                 write the IP address there, and start torTalk anew"
+            )
+        }),
+        socks: socks.and_then(port_address),
+        control: settings
+            .tor
+            .control
+            .as_ref()
+            .map(|control| port_address(control).unwrap_or(PortAddress::Tcp(NOBODY))),
+        bridges: settings.tor.bridges.clone(),
+        transports: settings.tor.transports.clone(),
+        ..tortalk_tor::Options::default()
+    }
+}
+
+/// No port is there: in place of one that the settings name, so that no other is tried.
+const NOBODY: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
+
+/// Where a port is; `None` for a name other than this machine's.
+pub fn port_address(port: &TorPort) -> Option<PortAddress> {
+    match port {
+        TorPort::Unix(path) => Some(PortAddress::Unix(path.clone())),
+        TorPort::Tcp(at) => address(at).map(PortAddress::Tcp),
+    }
+}
+
+/// The address that a setting names, if it is one.
+fn address(at: &HostPort) -> Option<SocketAddr> {
+    let ip =
+        if at.host == LOCALHOST { Ipv4Addr::LOCALHOST.into() } else { at.host.parse().ok()? };
+    Some(SocketAddr::new(ip, at.port))
+}
+
+/// The address at which a running Tor delivers links, if `listen` is set and usable.
+pub fn listen_address(settings: &Settings) -> Option<SocketAddr> {
+    // The unspecified address would open the listener on every network.
+    settings.tor.listen.as_ref().and_then(address).filter(|at| !at.ip().is_unspecified())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_in_place_of_tors_address_is_said_with_what_to_do() {
+        let options = |host: &str| {
+            let text = format!("[server]\ntor_socks = \"socks5h://{host}:9050\"\n");
+            tor_options(&Settings::parse(&text).expect("profiles have it"), Path::new("p"))
+        };
+        for host in ["localhost", "127.0.0.1", "10.152.152.10"] {
+            let options = options(host);
+            assert!(options.socks.is_some() && options.mistake.is_none(), "{host}");
+        }
+        let said = options("torbox").mistake.expect("a name has to be asked for");
+        assert!(said.contains("torbox:9050") && said.contains("write the IP address"), "{said}");
+    }
+}
