@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use tortalk_model::MonoMillis;
+use tortalk_model::{Backoff, MonoMillis};
 
 /// The first pause after a failure; each further one is twice as long.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
@@ -88,7 +88,7 @@ impl State {
     pub(crate) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
         let before = self.fault.take();
         let is_news = before.as_ref().is_none_or(|before| before.line != line);
-        let pause = before.map_or(PAUSE_MIN, |before| (before.pause * 2).min(PAUSE_MAX));
+        let pause = Backoff::new(PAUSE_MIN, PAUSE_MAX).after(before.map(|before| before.pause));
         self.fault = Some(Fault { line: line.to_owned(), until: now + pause, pause });
         is_news
     }

@@ -10,10 +10,12 @@
 //! - [`envelope`]: the routed object (spec/envelope.md)
 //! - [`limits`]: every number that bounds something (spec/limits.md)
 //! - [`time`]: wall and monotonic time as values that are handed in
+//! - [`backoff`]: exponential backoff for retries
 //! - [`entropy`]: randomness as a value that is handed in
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod backoff;
 pub mod bytes;
 pub mod entropy;
 pub mod envelope;
@@ -23,6 +25,7 @@ pub mod limits;
 pub mod message_id;
 pub mod time;
 
+pub use backoff::Backoff;
 pub use envelope::{Envelope, EnvelopeError, EnvelopeHeader};
 pub use ids::{
     ChainId, DeviceId, EnvelopeId, Epoch, IdentityKey, InstanceId, KeyId, MailboxKey, MessageId,

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{self, Instant};
+use tortalk_model::Backoff;
 
 use crate::check::{self, NotTor};
 use crate::control::{Control, Events, Whose};
@@ -228,7 +229,7 @@ impl Keeper {
 
     async fn forever(&mut self, private: &mut Option<Private>) -> Infallible {
         let [first, longest] = self.times.again;
-        let mut wait = first;
+        let mut failures = 0;
         loop {
             let tried = self.try_once(private).await;
             if let Some(private) = private.take() {
@@ -236,7 +237,7 @@ impl Keeper {
                 private.end().await;
             }
             if matches!(*self.board.state.borrow(), State::Working { .. }) {
-                wait = first;
+                failures = 0;
             }
             let (state, way) = match tried {
                 Try::None(missing) => (State::Missing(missing), Way::Nowhere),
@@ -247,8 +248,8 @@ impl Keeper {
             };
             self.board.way(way);
             self.board.state(state);
-            self.rest(wait).await;
-            wait = (wait * 2).min(longest);
+            self.rest(Backoff::new(first, longest).nth(failures)).await;
+            failures = failures.saturating_add(1);
         }
     }
 

@@ -12,7 +12,7 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{
     DIAL_INTERVAL, DIALS_IN_FLIGHT_MAX, FAULT_FORGIVEN_AFTER, FAULT_WAIT, FAULT_WAIT_MAX,
 };
-use tortalk_model::{InstanceId, MonoMillis};
+use tortalk_model::{Backoff, InstanceId, MonoMillis};
 
 use crate::ready::{Audience, Dial};
 
@@ -231,7 +231,7 @@ impl Dials {
         // A link that was good for a while is a new beginning.
         let lasted = now >= up_at + FAULT_FORGIVEN_AFTER;
         let before = self.faults.get(&address).filter(|_| !lasted);
-        let wait = before.map_or(FAULT_WAIT, |last| (last.wait * 2).min(FAULT_WAIT_MAX));
+        let wait = Backoff::new(FAULT_WAIT, FAULT_WAIT_MAX).after(before.map(|last| last.wait));
         if self.faults.len() >= REMEMBERED_MAX {
             self.faults.retain(|_, last| now < last.at + last.wait);
         }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use tortalk_model::envelope::Envelope;
-use tortalk_model::{MailboxKey, MonoMillis, RelayKey};
+use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
 
 use super::Relays;
 use crate::mesh::Mesh;
@@ -85,7 +85,7 @@ impl Relays {
             PullEnd::NoPlace => WAIT_NO_PLACE,
             PullEnd::Again => match fetching.failures {
                 0 => Duration::ZERO,
-                times => WAIT_MIN.saturating_mul(1 << (times - 1).min(7)).min(WAIT_MAX),
+                times => Backoff::new(WAIT_MIN, WAIT_MAX).nth(times - 1),
             },
         };
         if why == PullEnd::NoPlace && !core::mem::replace(&mut known.full, true) {

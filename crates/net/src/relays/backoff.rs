@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use tortalk_model::Backoff;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_profile::entropy::OsEntropy;
 
@@ -12,31 +13,30 @@ use super::Times;
 /// at once.
 #[derive(Debug)]
 pub(super) struct Waits {
-    min: Duration,
-    max: Duration,
+    backoff: Backoff,
     steady: Duration,
-    next: Duration,
+    previous: Option<Duration>,
 }
 
 impl Waits {
     pub(super) const fn new(times: &Times) -> Self {
-        let Times { wait_min: min, wait_max: max, steady, .. } = *times;
-        Self { min, max, steady, next: min }
+        let backoff = Backoff::new(times.wait_min, times.wait_max);
+        Self { backoff, steady: times.steady, previous: None }
     }
 
     /// The wait after something that was up for so long. Long enough, and the
     /// waits begin anew.
     pub(super) fn after(&mut self, up: Duration) -> Duration {
         if up >= self.steady {
-            self.next = self.min;
+            self.previous = None;
         }
         self.draw()
     }
 
     /// The next wait.
     pub(super) fn draw(&mut self) -> Duration {
-        let wait = self.next;
-        self.next = (wait * 2).min(self.max);
+        let wait = self.backoff.after(self.previous);
+        self.previous = Some(wait);
         let random = f64::from(u32::from_be_bytes(OsEntropy.bytes())) / f64::from(u32::MAX);
         wait.mul_f64(0.5 + random / 2.0)
     }

@@ -6,9 +6,9 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_model::MonoMillis;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{ONION_DIAL_INTERVAL, ONION_DIAL_WAIT_MAX, ONION_DIALS_IN_FLIGHT_MAX};
+use tortalk_model::{Backoff, MonoMillis};
 
 /// Services that are remembered; of more those are forgotten that may be dialled again.
 const REMEMBERED_MAX: usize = 1024;
@@ -80,7 +80,7 @@ impl OnionDials {
     /// twice the last wait.
     pub(crate) fn failed(&mut self, service: &Service, now: MonoMillis, entropy: &mut dyn Entropy) {
         let Some(tries) = self.known.get_mut(service) else { return };
-        tries.wait = (tries.wait * 2).min(ONION_DIAL_WAIT_MAX);
+        tries.wait = Backoff::new(ONION_DIAL_INTERVAL, ONION_DIAL_WAIT_MAX).after(Some(tries.wait));
         let [random] = entropy::array::<1>(entropy);
         let less = tries.wait * u32::from(random) / (4 * 255);
         tries.next = tries.next.max(now + (tries.wait - less));
