@@ -37,13 +37,19 @@ async fn used(ctx: &mut Ctx, manner: Manner) -> Result<(Served, Vec<Asked>), Ver
     Ok((relay, asked))
 }
 
-async fn password_alone(ctx: &mut Ctx) -> Judged {
-    let (_, asked) = used(ctx, Manner::Tor).await?;
-    // Of a connection that has just come nothing is read yet.
-    let mut read = asked.iter().filter(|asked| !asked.methods.is_empty());
-    check(read.all(|asked| asked.methods == [2]), || {
-        "it offers Tor another method than user name and password".to_owned()
-    })
+async fn authenticates(ctx: &mut Ctx) -> Judged {
+    let (relay, socks, _target) = start(ctx, Manner::Tor).await?;
+    // The methods of a connection that was just accepted have not been read yet.
+    let has_offered = |asked: &Asked| !asked.methods.is_empty();
+    let check_offers = |asked: &[Asked]| {
+        let mut offers = asked.iter().filter(|asked| has_offered(asked));
+        check(offers.all(|asked| asked.methods.contains(&2)), || {
+            "it does not offer Tor username/password authentication".to_owned()
+        })
+    };
+    check_offers(&socks.wait(PATIENCE, |asked| asked.iter().any(has_offered)).await)?;
+    relay.first("no mailbox is proved through Tor", PATIENCE, proof).await?;
+    check_offers(&socks.asked())
 }
 
 async fn text(ctx: &mut Ctx) -> Judged {
@@ -72,6 +78,10 @@ async fn no_tor(ctx: &mut Ctx, manner: Manner) -> Judged {
     let asked = socks.wait(NEVER, |asked| asked.iter().any(Asked::connects)).await;
     check(!asked.iter().any(Asked::connects), || {
         "it takes for Tor what is none, and sends streams there".to_owned()
+    })?;
+    let has_requested = asked.iter().any(|asked| asked.command.is_some());
+    check(manner != Manner::NoPassword || !has_requested, || {
+        "it sends a request to a proxy that selected \"no authentication\"".to_owned()
     })?;
     check(relay.calls(|call| Some(call.clone())).is_empty(), || {
         "it reaches the relay without Tor".to_owned()
@@ -155,15 +165,15 @@ async fn authority(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("tor.methods", "TOR-16",
-        "Safety on, and Tor's port is the suite's: with each connection the target offers user \
-         name and password, and nothing else.", password_alone).managed(),
+        "Safety on, and Tor's port is the suite's: with each connection the target offers \
+         username/password authentication.", authenticates).managed(),
     script!("tor.names", "TOR-03",
         "The same: what it wants to reach it says as text.", text).managed(),
     script!("tor.long-reply", "TOR-22",
         "Tor answers with 22 bytes, as over a Unix socket; the relay behind it is used.",
         long_reply).managed(),
     script!("tor.no-password", "TOR-24",
-        "At Tor's port is a proxy that wants no password. No stream is asked for, and the relay \
+        "At Tor's port is a proxy that wants no password. No request is sent, and the relay \
          is not reached in another way.", no_tor, Manner::NoPassword).managed().slow(),
     script!("tor.other-proxy", "TOR-25",
         "The same with a proxy that takes passwords and does not know Tor's own command.",

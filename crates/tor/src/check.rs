@@ -4,14 +4,10 @@ use std::io;
 use std::net::{IpAddr, Ipv4Addr};
 use std::time::Duration;
 
-use tokio::time::timeout;
-
 use crate::PortAddress;
-use crate::socks::{self, AskError, Credentials, GreetError};
+use crate::socks::{self, Command, Credentials, Destination, Patience, RequestError};
 
-/// Tor's command that looks a name up. It answers for an address by itself and at once.
-const RESOLVE: u8 = 0xf0;
-/// Tor gets so long for that.
+/// The time limit for Tor's answer to `RESOLVE`.
 const ANSWER_MAX: Duration = Duration::from_secs(10);
 
 /// Why a port is not that of a Tor.
@@ -45,8 +41,7 @@ async fn is_tor_within(answer_max: Duration, socks: &PortAddress) -> Result<(), 
     getrandom::fill(&mut random).expect("the system's generator answers");
     // One that is nobody's (RFC 5737), and another one each time.
     let asked = Ipv4Addr::new(192, 0, 2, random[0]);
-    let answered = timeout(answer_max, resolve(socks, asked)).await;
-    let answer = answered.unwrap_or(Err(NotTor::Silent))?;
+    let answer = resolve(answer_max, socks, asked).await?;
     // req: TOR-25
     if answer != Some(IpAddr::V4(asked)) {
         return Err(NotTor::OtherProxy);
@@ -55,16 +50,21 @@ async fn is_tor_within(answer_max: Duration, socks: &PortAddress) -> Result<(), 
 }
 
 /// The answer for an address; none where the command is refused.
-async fn resolve(socks: &PortAddress, address: Ipv4Addr) -> Result<Option<IpAddr>, NotTor> {
-    let greeted = socks::greet(socks, &Credentials::draw()).await;
-    let mut stream = greeted.map_err(|error| match error {
-        GreetError::Closed(kind) => NotTor::Closed(kind),
-        GreetError::Broken(_) => NotTor::Silent,
-        GreetError::OtherMethod => NotTor::OtherMethod,
-    })?;
-    match socks::ask(&mut stream, RESOLVE, &address.to_string(), 0).await {
-        Ok(answer) => Ok(answer),
-        Err(AskError::Broken(_) | AskError::Failed(_) | AskError::TooLong) => Ok(None),
+async fn resolve(
+    answer_max: Duration,
+    socks: &PortAddress,
+    address: Ipv4Addr,
+) -> Result<Option<IpAddr>, NotTor> {
+    let patience = Patience { answer: answer_max, connection: answer_max };
+    let to = Destination { host: address.to_string(), port: 0 };
+    match socks::request(patience, socks, &Credentials::draw(), Command::Resolve, &to).await {
+        Ok((_, answer)) => Ok(answer),
+        Err(RequestError::Broken(_) | RequestError::Failed(_) | RequestError::BadName) => Ok(None),
+        Err(RequestError::Closed(kind)) => Err(NotTor::Closed(kind)),
+        Err(RequestError::OtherMethod) => Err(NotTor::OtherMethod),
+        Err(RequestError::AuthBroken(_) | RequestError::AuthTimedOut | RequestError::TimedOut) => {
+            Err(NotTor::Silent)
+        }
     }
 }
 

@@ -1,21 +1,28 @@
 //! A door to the parsers for the fuzzer, and in no other build.
 
 use std::net::IpAddr;
+use std::task::{Context, Poll, Waker};
 
-use crate::socks::reply::{Reply, read};
+use crate::socks::handshake::{AUTHENTICATED, Handshake};
+use crate::socks::{Command, Credentials, Destination, RequestError};
 
 /// What a SOCKS reply says that is read as [`crate::socks::connect`] does, and how many bytes were
 /// taken for it: the address of one that succeeded, or the code of another. `None` for what is no
 /// reply, or not all of one.
 pub fn socks_reply(bytes: &[u8]) -> Option<(usize, Result<Option<IpAddr>, u8>)> {
-    let mut end = 0;
-    loop {
-        match read(bytes.get(..end)?) {
-            Reply::Lacks(more) => end += more,
-            Reply::Succeeded(address) => return Some((end, Ok(address))),
-            Reply::Failed(code) => return Some((end, Err(code))),
-            Reply::Garbled => return None,
-        }
+    let script = [&AUTHENTICATED, bytes].concat();
+    let mut unread = &script[..];
+    let (handshake, credentials) = (Handshake::default(), Credentials::draw());
+    let to = Destination { host: "relay.example".to_owned(), port: 443 };
+    let stream = tokio::io::join(&mut unread, tokio::io::sink());
+    let polled = Box::pin(handshake.run(stream, &credentials, Command::Connect, &to))
+        .as_mut()
+        .poll(&mut Context::from_waker(Waker::noop()));
+    match polled {
+        Poll::Ready(Ok(address)) => Some((bytes.len() - unread.len(), Ok(address))),
+        // The connection is closed after a failure, so only the version and the code count.
+        Poll::Ready(Err(RequestError::Failed(code))) => Some((2, Err(code))),
+        _ => None,
     }
 }
 

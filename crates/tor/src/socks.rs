@@ -1,31 +1,21 @@
 //! One stream through Tor's SOCKS port.
-//!
-//! tokio-socks is not used: it also offers "no authentication", and loses Tor's extended errors.
 
-pub(crate) mod reply;
+pub(crate) mod handshake;
 mod stream;
 
 use std::fmt;
 use std::io;
 use std::net::IpAddr;
+use std::pin::pin;
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::time::{Instant, timeout_at};
 
 use crate::PortAddress;
-use reply::Reply;
+use handshake::Handshake;
 pub use stream::Stream;
 
-/// The user name of every stream: the password alone tells them apart.
-const USER: &[u8] = b"tortalk";
-/// The method "user name and password" (RFC 1929).
-const PASSWORD_METHOD: u8 = 2;
-/// The command that connects.
-const CONNECT: u8 = 1;
-/// The longest text that a request can hold.
-const HOST_BYTES_MAX: usize = 255;
 /// A name that no onion service has: its version is none.
 const NO_ONION: &str = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa.onion";
 
@@ -122,19 +112,18 @@ async fn connect_within(
     to: &Destination,
     credentials: &Credentials,
 ) -> Result<Stream, ConnectError> {
-    let given_up = Instant::now() + patience.connection;
-    let answering = timeout_at(Instant::now() + patience.answer, greet(socks, credentials));
-    let mut stream = match answering.await {
-        Ok(greeted) => greeted?,
-        Err(_) => return Err(ConnectError::TimedOut),
-    };
-    let asking = timeout_at(given_up, ask(&mut stream, CONNECT, &to.host, to.port));
-    let code = match asking.await {
-        Ok(Ok(_)) => return Ok(stream),
-        Ok(Err(AskError::Failed(code))) => code,
-        Ok(Err(AskError::TooLong)) => return Err(ConnectError::BadName),
-        Ok(Err(AskError::Broken(kind))) => return Err(ConnectError::Broken(kind)),
-        Err(_) => return Err(ConnectError::NotReached),
+    let code = match request(patience, socks, credentials, Command::Connect, to).await {
+        Ok((stream, _)) => return Ok(stream),
+        Err(RequestError::Failed(code)) => code,
+        Err(RequestError::Closed(_) | RequestError::OtherMethod) => {
+            return Err(ConnectError::NoTor);
+        }
+        Err(RequestError::AuthBroken(kind) | RequestError::Broken(kind)) => {
+            return Err(ConnectError::Broken(kind));
+        }
+        Err(RequestError::AuthTimedOut) => return Err(ConnectError::TimedOut),
+        Err(RequestError::TimedOut) => return Err(ConnectError::NotReached),
+        Err(RequestError::BadName) => return Err(ConnectError::BadName),
     };
     let is_onion = to.host.ends_with(".onion");
     // Without extended errors this is said of every service that is not reached, too.
@@ -158,105 +147,64 @@ const fn meaning(code: u8) -> ConnectError {
 /// Whether this SOCKS port has `ExtendedErrors`. Tor refuses a name that cannot be at once and by
 /// itself.
 async fn tells_errors_apart(patience: Patience, socks: &PortAddress) -> bool {
-    let asking = async {
-        let mut stream = greet(socks, &Credentials::draw()).await.ok()?;
-        ask(&mut stream, CONNECT, NO_ONION, 80).await.err()
-    };
-    let answered = timeout_at(Instant::now() + patience.answer, asking).await;
-    matches!(answered, Ok(Some(AskError::Failed(0xf0..))))
+    let patience = Patience { connection: patience.answer, ..patience };
+    let to = Destination { host: NO_ONION.to_owned(), port: 80 };
+    let answered = request(patience, socks, &Credentials::draw(), Command::Connect, &to).await;
+    matches!(answered, Err(RequestError::Failed(0xf0..)))
 }
 
-/// Why no request can be made.
+/// A SOCKS command.
+#[derive(Debug, Clone, Copy)]
+#[repr(u8)]
+pub(crate) enum Command {
+    Connect = 1,
+    /// Tor's extension for DNS lookups. Tor answers it locally for an IP address.
+    Resolve = 0xf0,
+}
+
+/// The failure of a SOCKS request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum GreetError {
-    /// Nobody listens.
+pub(crate) enum RequestError {
+    /// The port could not be opened.
     Closed(io::ErrorKind),
-    /// The connection ended before it was in place.
-    Broken(io::ErrorKind),
-    /// What answers there takes no user name and password, or knows no SOCKS at all.
+    /// The host is empty or too long for a request.
+    BadName,
+    /// The server does not accept username/password authentication, or is not a SOCKS5 proxy.
     OtherMethod,
+    /// The connection failed during authentication.
+    AuthBroken(io::ErrorKind),
+    /// Authentication did not finish in time.
+    AuthTimedOut,
+    /// The proxy replied with this error code.
+    Failed(u8),
+    /// The connection failed after authentication, or the reply is malformed (`InvalidData`).
+    Broken(io::ErrorKind),
+    /// The reply did not arrive in time.
+    TimedOut,
 }
 
-impl From<GreetError> for ConnectError {
-    fn from(error: GreetError) -> Self {
-        match error {
-            GreetError::Closed(_) | GreetError::OtherMethod => Self::NoTor,
-            GreetError::Broken(kind) => Self::Broken(kind),
-        }
-    }
-}
-
-/// Opens a SOCKS port and gives it the credentials.
-pub(crate) async fn greet(
+/// Opens a SOCKS port and makes one request. Returns the stream, positioned after the reply, and
+/// the IP address in the reply.
+pub(crate) async fn request(
+    patience: Patience,
     socks: &PortAddress,
     credentials: &Credentials,
-) -> Result<Stream, GreetError> {
-    let broken = |error: io::Error| GreetError::Broken(error.kind());
-    let mut stream = socks.open().await.map_err(|error| GreetError::Closed(error.kind()))?;
-    // req: TOR-16
-    stream.write_all(&[5, 1, PASSWORD_METHOD]).await.map_err(broken)?;
-    let mut chosen = [0; 2];
-    stream.read_exact(&mut chosen).await.map_err(broken)?;
-    // req: TOR-24
-    if chosen != [5, PASSWORD_METHOD] {
-        return Err(GreetError::OtherMethod);
+    command: Command,
+    to: &Destination,
+) -> Result<(Stream, Option<IpAddr>), RequestError> {
+    let (start, handshake) = (Instant::now(), Handshake::default());
+    let mut requesting = pin!(async {
+        let mut stream = socks.open().await.map_err(|error| RequestError::Closed(error.kind()))?;
+        let address = handshake.run(&mut stream, credentials, command, to).await?;
+        Ok((stream, address))
+    });
+    if let Ok(result) = timeout_at(start + patience.answer, &mut requesting).await {
+        return result;
     }
-    let password = credentials.password.as_bytes();
-    let mut given = vec![1];
-    for text in [USER, password] {
-        given.push(u8::try_from(text.len()).expect("both are short"));
-        given.extend(text);
+    if !handshake.is_authenticated() {
+        return Err(RequestError::AuthTimedOut);
     }
-    stream.write_all(&given).await.map_err(broken)?;
-    let mut taken = [0; 2];
-    stream.read_exact(&mut taken).await.map_err(broken)?;
-    if taken[1] != 0 {
-        return Err(GreetError::OtherMethod);
-    }
-    Ok(stream)
-}
-
-/// What came of a request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum AskError {
-    /// No request can hold this host.
-    TooLong,
-    /// It failed with this code.
-    Failed(u8),
-    /// The connection ended, or what came is no reply (`InvalidData`).
-    Broken(io::ErrorKind),
-}
-
-/// Makes one request and returns the address of its reply. Everything that comes later belongs to
-/// the stream.
-pub(crate) async fn ask(
-    stream: &mut Stream,
-    command: u8,
-    host: &str,
-    port: u16,
-) -> Result<Option<IpAddr>, AskError> {
-    let broken = |error: io::Error| AskError::Broken(error.kind());
-    if host.is_empty() || host.len() > HOST_BYTES_MAX {
-        return Err(AskError::TooLong);
-    }
-    let len = u8::try_from(host.len()).expect("looked at");
-    // An address as text too: Tor refuses others where it looks for leaks (`SafeSocks`).
-    // req: TOR-03
-    let request = [&[5, command, 0, 3, len], host.as_bytes(), &port.to_be_bytes()].concat();
-    stream.write_all(&request).await.map_err(broken)?;
-    let mut bytes = Vec::new();
-    loop {
-        match reply::read(&bytes) {
-            Reply::Lacks(more) => {
-                let from = bytes.len();
-                bytes.resize(from + more, 0);
-                stream.read_exact(&mut bytes[from..]).await.map_err(broken)?;
-            }
-            Reply::Succeeded(address) => return Ok(address),
-            Reply::Failed(code) => return Err(AskError::Failed(code)),
-            Reply::Garbled => return Err(AskError::Broken(io::ErrorKind::InvalidData)),
-        }
-    }
+    timeout_at(start + patience.connection, requesting).await.unwrap_or(Err(RequestError::TimedOut))
 }
 
 #[cfg(test)]

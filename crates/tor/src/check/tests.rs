@@ -7,7 +7,6 @@ use tokio::time::Instant;
 use tortalk_testkit::tor_network::TorNetwork;
 
 use super::*;
-use crate::socks::Destination;
 
 const LOCALHOST: Ipv4Addr = Ipv4Addr::LOCALHOST;
 
@@ -74,7 +73,7 @@ async fn what_says_nothing_is_not_tor() {
 #[tokio::test]
 async fn a_web_server_is_not_tor() {
     let http = serve(|mut client| async move {
-        client.read_exact(&mut [0; 3]).await?;
+        client.read_exact(&mut [0; 4]).await?;
         client.write_all(b"HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n").await
     });
     assert_eq!(check(http.await).await, Err(NotTor::OtherMethod));
@@ -110,7 +109,7 @@ async fn a_proxy_without_passwords_is_not_tor() {
 /// for that, as some do.
 async fn proxy(mut client: TcpStream, knows_others: bool) -> io::Result<()> {
     let mut skipped = [0; 255];
-    client.read_exact(&mut [0; 3]).await?;
+    client.read_exact(&mut [0; 4]).await?;
     client.write_all(&[5, 2]).await?;
     client.read_u8().await?;
     for _ in ["user name", "password"] {

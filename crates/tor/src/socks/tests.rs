@@ -1,7 +1,7 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
 
-use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tortalk_testkit::tor_network::TorNetwork;
 
@@ -94,7 +94,7 @@ async fn pass_on(
 // req: TOR-03, TOR-16
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
-async fn tor_is_offered_one_method_and_given_names_alone() {
+async fn tor_selects_the_password_method_and_is_given_only_names() {
     let Some(network) = TorNetwork::shared() else { return };
     let (tapped, heard) = tap(network.socks()).await;
     let echo = network.echo();
@@ -105,7 +105,7 @@ async fn tor_is_offered_one_method_and_given_names_alone() {
     let password = credentials.password.as_bytes();
     assert_eq!(password.len(), 32);
     let expected = [
-        &[5, 1, 2, 1, 7][..],
+        &[5, 2, 0, 2, 1, 7][..],
         b"tortalk",
         &[32],
         password,
