@@ -75,7 +75,7 @@ impl SocketKey {
     }
 
     /// All that may be open now.
-    fn all(usable: &Usable) -> Vec<Self> {
+    pub(crate) fn all(usable: &Usable) -> Vec<Self> {
         let mut keys: Vec<Self> = usable.iter().filter_map(Self::of).collect();
         for key in &mut keys {
             if let Self::V4 { tied, .. } = key {

@@ -111,6 +111,8 @@ pub struct Discovery {
 struct Shown {
     _beacons: Option<Beacons>,
     mdns: Option<Mdns>,
+    /// The value of [`Networks::moves`] when mDNS was started.
+    moves: u64,
 }
 
 impl DiscoveryOptions {
@@ -147,7 +149,8 @@ impl Discovery {
             Beacons::start(self.sender.clone(), self.watch.subscribe(), self.events.clone())
         });
         let mdns = self.options.start_mdns(&self.watch, &self.events);
-        self.shown = Some(Shown { _beacons: beacons, mdns });
+        let moves = *self.networks().moves().borrow();
+        self.shown = Some(Shown { _beacons: beacons, mdns, moves });
     }
 
     /// Leaves the groups and ends mDNS: visibility `nobody` (DSC-22).
@@ -161,8 +164,20 @@ impl Discovery {
         if let Some(shown) = &mut self.shown {
             // The old one ends first: two would answer each question.
             shown.mdns = None;
+            shown.moves = *self.watch.networks().moves().borrow();
             shown.mdns = self.options.start_mdns(&self.watch, &self.events);
         }
+    }
+
+    /// Stops discovery, and sends mDNS goodbye packets wherever the node is announcing itself.
+    pub async fn shut_down(mut self) {
+        let Some(Shown { mdns: Some(mdns), moves, .. }) = self.shown.take() else { return };
+        // The old PeerId would identify this node on its new network.
+        // req: DSC-47
+        if moves != *self.networks().moves().borrow() {
+            return;
+        }
+        mdns.shut_down().await;
     }
 
     /// What sends beacons; it stays valid while the node hides, and then sends

@@ -5,22 +5,27 @@
 //! who does not hear beacons.
 
 mod message;
+mod schedule;
 
 use std::collections::{BTreeMap, VecDeque};
+use std::convert::Infallible;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use tokio::net::UdpSocket;
 use tokio::sync::{mpsc, watch};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
 use tortalk_model::limits::BEACON_PORT_MIN;
 
 use super::DiscoveryEvent;
 use super::beacon::tell;
 use super::group::{Groups, RETRY_AFTER, SocketKey, Task, keep_in_step};
 use super::interfaces::{Interface, InterfaceKind, Usable, is_link_local_v6, is_on_link};
-use message::{Heard, Named, Speaker};
+use crate::random;
+use message::{Heard, Named, Question, Speaker, generate_peer_id};
+use schedule::{Multicast, Schedule};
 
 const GROUPS: Groups = Groups {
     v4: Ipv4Addr::new(224, 0, 0, 251),
@@ -30,12 +35,9 @@ const GROUPS: Groups = Groups {
 };
 /// How long an announcement holds.
 const RECORD_TTL: Duration = Duration::from_secs(120);
-/// The wait between the first two questions on a network; each further one is twice as long.
-const QUERY_FIRST: Duration = Duration::from_millis(500);
-/// How often neighbours are asked after that, and once somebody has answered.
-const QUERY_EVERY: Duration = Duration::from_secs(60);
-/// Questions that come faster have one answer.
-const ANSWER_EVERY: Duration = Duration::from_millis(100);
+/// The range of the random delay before a multicast answer, in milliseconds. It keeps the
+/// responders on a network from colliding (RFC 6762, section 6).
+const ANSWER_DELAY_MS: RangeInclusive<u64> = 20..=120;
 /// Announcements that are kept.
 const RECORDS_MAX: usize = 4096;
 /// Neighbours are reported again after this: whoever could not be dialled, or
@@ -50,7 +52,10 @@ const MESSAGE_BYTES_MAX: usize = 9000;
 
 /// A running mDNS. Dropping it ends it, sockets and all.
 #[derive(Debug)]
-pub struct Mdns(#[expect(dead_code, reason = "dropping it ends it")] Task);
+pub struct Mdns {
+    _task: Task,
+    leaving: watch::Sender<bool>,
+}
 
 impl Mdns {
     /// Announces `tcp_port` on the networks of `interfaces`, asks for neighbours there, and
@@ -63,20 +68,31 @@ impl Mdns {
         interfaces: watch::Receiver<Usable>,
         events: mpsc::Sender<DiscoveryEvent>,
     ) -> Self {
+        let leaving = watch::Sender::new(false);
         let shared = Arc::new(Shared {
-            speaker: Speaker::new(RECORD_TTL),
+            peer_id: generate_peer_id(),
+            leaving: leaving.clone(),
             tcp_port,
             interfaces: interfaces.clone(),
             neighbours: Mutex::default(),
             events,
         });
-        Self(Task::spawn(run(shared, interfaces)))
+        Self { _task: Task::spawn(run(shared, interfaces)), leaving }
+    }
+
+    /// Sends a goodbye packet on each network that may still be used, then stops. Dropping the
+    /// value instead sends nothing.
+    pub async fn shut_down(self) {
+        self.leaving.send_replace(true);
+        self.leaving.closed().await;
     }
 }
 
 /// What the tasks of all networks have in common.
 struct Shared {
-    speaker: Speaker,
+    peer_id: String,
+    /// Set at shutdown. The task of each socket holds a receiver until it has sent its goodbye.
+    leaving: watch::Sender<bool>,
     tcp_port: u16,
     interfaces: watch::Receiver<Usable>,
     neighbours: Mutex<Neighbours>,
@@ -95,7 +111,8 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
             }
             match key.open(&GROUPS).and_then(UdpSocket::from_std) {
                 Ok(socket) => {
-                    let talking = talk(socket, key.clone(), Arc::clone(&shared));
+                    let endpoint = Endpoint::new(socket, key.clone(), Arc::clone(&shared));
+                    let talking = endpoint.run(shared.leaving.subscribe());
                     tasks.insert(key.clone(), Task::spawn(talking));
                 }
                 Err(error) => {
@@ -118,65 +135,100 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
     tokio::join!(following, reporting);
 }
 
-/// Asks, answers and hears on one network until it is aborted.
-async fn talk(socket: UdpSocket, key: SocketKey, shared: Arc<Shared>) {
-    let mut buffer = vec![0; MESSAGE_BYTES_MAX];
-    let (mut ask_at, mut wait) = (Instant::now(), QUERY_FIRST);
-    let (mut answer_at, mut answered_at) = (None::<Instant>, None::<Instant>);
-    let send = |message: Vec<u8>| {
-        if let Err(error) = socket.try_send_to(&message, key.group(&GROUPS)) {
-            tracing::debug!(?key, %error, "mDNS cannot speak on this interface");
-        }
-    };
-    // It can be sent on from the first moment on.
-    let _ready = socket.writable().await;
-    loop {
-        let heard = tokio::select! {
+/// The querier and responder on one socket.
+struct Endpoint {
+    socket: UdpSocket,
+    key: SocketKey,
+    speaker: Speaker,
+    schedule: Schedule,
+    shared: Arc<Shared>,
+}
+
+impl Endpoint {
+    fn new(socket: UdpSocket, key: SocketKey, shared: Arc<Shared>) -> Self {
+        let speaker = Speaker::new(shared.peer_id.clone(), RECORD_TTL);
+        Self { socket, key, speaker, schedule: Schedule::new(Instant::now()), shared }
+    }
+
+    /// Runs until it is aborted, or until `leaving` is set and the goodbye is sent.
+    async fn run(mut self, mut leaving: watch::Receiver<bool>) {
+        tokio::select! {
             biased;
-            () = at(answer_at) => {
-                (answer_at, answered_at) = (None, Some(Instant::now()));
-                send(shared.speaker.answer(&shared.own_addresses(&key)));
-                continue;
-            }
-            () = tokio::time::sleep_until(ask_at) => {
-                ask_at = Instant::now() + wait;
-                wait = (wait * 2).min(QUERY_EVERY);
-                send(shared.speaker.question());
-                // Whoever is there hears of this node, too, and not only this one of them.
-                answer_at.get_or_insert_with(Instant::now);
-                continue;
-            }
-            heard = socket.recv_from(&mut buffer) => heard,
-        };
-        let (length, source) = match heard {
-            Ok(heard) => heard,
-            Err(error) => {
-                tracing::debug!(?key, %error, "an mDNS socket failed");
-                tokio::time::sleep(RETRY_AFTER).await;
-                continue;
-            }
-        };
-        if !key.is_on_link(&source) {
-            continue;
+            _ = leaving.wait_for(|leaving| *leaving) => {}
+            never = self.serve() => match never {},
         }
-        match shared.speaker.hear(&buffer[..length]) {
-            Some(Heard::Question) => {
-                let soonest = answered_at.map_or_else(Instant::now, |at| at + ANSWER_EVERY);
-                answer_at.get_or_insert(soonest);
+        // The socket of a network that has just become unusable may not be closed yet.
+        // req: TOR-10
+        if !SocketKey::all(&self.shared.interfaces.borrow()).contains(&self.key) {
+            return;
+        }
+        // req: DSC-46
+        if self.schedule.has_answered() {
+            self.multicast(&self.speaker.goodbye(&self.shared.own_addresses(&self.key)));
+        }
+    }
+
+    async fn serve(&mut self) -> Infallible {
+        let mut buffer = vec![0; MESSAGE_BYTES_MAX];
+        // It can be sent on from the first moment on.
+        let _ready = self.socket.writable().await;
+        loop {
+            match self.schedule.poll(Instant::now()) {
+                Some(Multicast::Query) => self.multicast(&self.speaker.question()),
+                Some(Multicast::Answer) => {
+                    self.multicast(&self.speaker.answer(&self.shared.own_addresses(&self.key)));
+                }
+                None => {
+                    let receiving = self.socket.recv_from(&mut buffer);
+                    match timeout_at(self.schedule.deadline(), receiving).await {
+                        Ok(Ok((length, source))) => self.on_datagram(&buffer[..length], source),
+                        Ok(Err(error)) => {
+                            tracing::debug!(key = ?self.key, %error, "an mDNS socket failed");
+                            tokio::time::sleep(RETRY_AFTER).await;
+                        }
+                        Err(_deadline) => {}
+                    }
+                }
             }
-            Some(Heard::Answer(named)) if shared.take(&named, source) => {
-                (ask_at, wait) = (Instant::now() + QUERY_EVERY, QUERY_EVERY);
+        }
+    }
+
+    fn on_datagram(&mut self, datagram: &[u8], source: SocketAddr) {
+        // req: DSC-45
+        if !self.key.is_on_link(&source) {
+            return;
+        }
+        match self.speaker.hear(datagram) {
+            Some(Heard::Question(question)) => self.on_question(question, source),
+            Some(Heard::Answer(named)) if self.shared.take(&named, source) => {
+                self.schedule.on_answer(Instant::now());
             }
             _ => {}
         }
     }
-}
 
-/// Ends at a time, or never.
-async fn at(time: Option<Instant>) {
-    match time {
-        Some(time) => tokio::time::sleep_until(time).await,
-        None => std::future::pending().await,
+    fn on_question(&mut self, question: Question, source: SocketAddr) {
+        let now = Instant::now();
+        // req: DSC-44
+        if source.port() != GROUPS.port && self.schedule.admit_unicast(now) {
+            let addresses = self.shared.own_addresses(&self.key);
+            self.send(&self.speaker.legacy_reply(question, &addresses), source);
+        }
+        // A legacy query gets a multicast answer too: libp2p queries from an ephemeral port, but
+        // listens only to the group.
+        let (min, max) = ANSWER_DELAY_MS.into_inner();
+        let delay_ms = min + u64::from_be_bytes(random::bytes()) % (max - min + 1);
+        self.schedule.answer_from(now + Duration::from_millis(delay_ms));
+    }
+
+    fn multicast(&self, message: &[u8]) {
+        self.send(message, self.key.group(&GROUPS));
+    }
+
+    fn send(&self, message: &[u8], to: SocketAddr) {
+        if let Err(error) = self.socket.try_send_to(message, to) {
+            tracing::debug!(key = ?self.key, %error, "cannot send mDNS on this interface");
+        }
     }
 }
 
@@ -204,7 +256,8 @@ impl Shared {
         let mut found = false;
         for named in answer {
             let Some(address) = address(named, source, &self.interfaces.borrow()) else { continue };
-            found = true;
+            // A goodbye is not an answer to a query.
+            found |= !named.ttl.is_zero();
             let is_news = self.neighbours().note(address, named, now);
             if is_news {
                 self.report(address, now);
@@ -262,7 +315,10 @@ impl Neighbours {
     /// Keeps what was announced, where there is room. Returns whether it is news.
     fn note(&mut self, address: SocketAddr, named: &Named, now: Instant) -> bool {
         if named.ttl.is_zero() {
-            self.known.remove(&address);
+            // A restarted node may already have announced itself at the same address.
+            if self.known.get(&address).is_some_and(|known| known.peer == named.peer) {
+                self.known.remove(&address);
+            }
             return false;
         }
         let is_news = self.known.get(&address).is_none_or(|known| known.peer != named.peer);

@@ -3,7 +3,7 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::time::Duration;
 
-use hickory_proto::op::{Message, MessageType, Query};
+use hickory_proto::op::{Message, MessageType, OpCode, Query, ResponseCode};
 use hickory_proto::rr::rdata::{PTR, TXT};
 use hickory_proto::rr::{Name, RData, Record, RecordType};
 
@@ -17,8 +17,18 @@ const ADDRESSES_MAX: usize = 16;
 const ADDRESS: &str = "dnsaddr=";
 /// What says that a PeerId is its own hash, and has 32 bytes.
 const PEER_ID_HEAD: [u8; 2] = [0, 32];
+/// The longest TTL in a legacy unicast reply, in seconds (RFC 6762, section 6.7).
+const LEGACY_TTL_MAX: u32 = 10;
 
-/// One start of a node, as it is known by mDNS alone.
+/// Generates a random PeerId.
+pub(super) fn generate_peer_id() -> String {
+    // req: DSC-33
+    let id: [u8; 32] = random::bytes();
+    bs58::encode([&PEER_ID_HEAD[..], &id].concat()).into_string()
+}
+
+/// The records of this node on one socket. Each socket has its own instance name, so no two
+/// sockets send the same record.
 pub(super) struct Speaker {
     /// Its own questions come back to it with this.
     id: u16,
@@ -32,9 +42,16 @@ pub(super) struct Speaker {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Heard {
     /// Who is there?
-    Question,
+    Question(Question),
     /// Where they are.
     Answer(Vec<Named>),
+}
+
+/// A query that this node has to answer.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Question {
+    id: u16,
+    query: Query,
 }
 
 /// An address that somebody says to be reached at over TCP.
@@ -47,10 +64,7 @@ pub(super) struct Named {
 }
 
 impl Speaker {
-    pub(super) fn new(ttl: Duration) -> Self {
-        // req: DSC-33
-        let id: [u8; 32] = random::bytes();
-        let peer = bs58::encode([&PEER_ID_HEAD[..], &id].concat()).into_string();
+    pub(super) fn new(peer: String, ttl: Duration) -> Self {
         let label: [u8; 16] = random::bytes();
         let label = data_encoding::HEXLOWER.encode(&label);
         Self {
@@ -72,16 +86,33 @@ impl Speaker {
 
     /// Says where this node is.
     pub(super) fn answer(&self, addresses: &[SocketAddr]) -> Vec<u8> {
+        self.response(Message::new(), addresses, self.ttl)
+    }
+
+    /// Encodes a goodbye packet: the answer with a TTL of 0 (RFC 6762, section 10.1).
+    pub(super) fn goodbye(&self, addresses: &[SocketAddr]) -> Vec<u8> {
+        self.response(Message::new(), addresses, 0)
+    }
+
+    /// Encodes the reply for a conventional DNS resolver (RFC 6762, section 6.7). It repeats only
+    /// the question that it answers, so the querier cannot inflate it.
+    // req: DSC-44
+    pub(super) fn legacy_reply(&self, question: Question, addresses: &[SocketAddr]) -> Vec<u8> {
         let mut message = Message::new();
+        message.set_id(question.id).add_query(question.query);
+        self.response(message, addresses, self.ttl.min(LEGACY_TTL_MAX))
+    }
+
+    fn response(&self, mut message: Message, addresses: &[SocketAddr], ttl: u32) -> Vec<u8> {
         message.set_message_type(MessageType::Response).set_authoritative(true);
         let pointer = RData::PTR(PTR(self.name.clone()));
-        message.add_answer(Record::from_rdata(self.service.clone(), self.ttl, pointer));
+        message.add_answer(Record::from_rdata(self.service.clone(), ttl, pointer));
         for address in addresses {
             let family = if address.is_ipv4() { "ip4" } else { "ip6" };
             let (ip, port, peer) = (address.ip(), address.port(), &self.peer);
             let text = format!("{ADDRESS}/{family}/{ip}/tcp/{port}/p2p/{peer}");
             let text = RData::TXT(TXT::new(vec![text]));
-            message.add_additional(Record::from_rdata(self.name.clone(), self.ttl, text));
+            message.add_additional(Record::from_rdata(self.name.clone(), ttl, text));
         }
         message.to_vec().expect("a short message")
     }
@@ -89,9 +120,12 @@ impl Speaker {
     /// Reads what came. `None` for what is not about this, is no message, or is one's own.
     pub(super) fn hear(&self, bytes: &[u8]) -> Option<Heard> {
         let message = Message::from_vec(bytes).ok()?;
+        // RFC 6762, sections 18.3 and 18.11.
+        if message.op_code() != OpCode::Query || message.response_code() != ResponseCode::NoError {
+            return None;
+        }
         if message.message_type() == MessageType::Query {
-            let asks = message.queries().iter().any(|query| *query.name() == self.service);
-            return (asks && message.id() != self.id).then_some(Heard::Question);
+            return self.question_in(&message).map(Heard::Question);
         }
         let mut named = Vec::new();
         let answers = message.answers().iter().filter(|answer| *answer.name() == self.service);
@@ -112,6 +146,27 @@ impl Speaker {
             }
         }
         (!named.is_empty()).then_some(Heard::Answer(named))
+    }
+
+    /// The question to answer in a query, if there is one.
+    fn question_in(&self, message: &Message) -> Option<Question> {
+        let query = message.queries().iter().find(|query| {
+            *query.name() == self.service
+                && matches!(query.query_type(), RecordType::PTR | RecordType::ANY)
+        })?;
+        // req: DSC-43
+        if message.answers().iter().any(|known| self.is_suppressed_by(known)) {
+            return None;
+        }
+        (message.id() != self.id).then(|| Question { id: message.id(), query: query.clone() })
+    }
+
+    /// True if a known answer is this node's PTR record with at least half its TTL left
+    /// (RFC 6762, section 7.1).
+    fn is_suppressed_by(&self, known: &Record) -> bool {
+        *known.name() == self.service
+            && matches!(known.data(), RData::PTR(PTR(name)) if *name == self.name)
+            && known.ttl() >= self.ttl.div_ceil(2)
     }
 }
 
@@ -140,6 +195,20 @@ fn parse(text: &[u8]) -> Option<(&str, SocketAddr)> {
 mod tests {
     use super::*;
 
+    fn speaker() -> Speaker {
+        Speaker::new(generate_peer_id(), Duration::from_secs(120))
+    }
+
+    /// The question that `speaker` finds in a PTR query after `change` is applied to it.
+    fn question(speaker: &Speaker, change: impl FnOnce(&mut Message)) -> Option<Question> {
+        let mut message = Message::from_vec(&speaker.question()).expect("a query");
+        change(message.set_id(!speaker.id));
+        match speaker.hear(&message.to_vec().expect("a short message"))? {
+            Heard::Question(question) => Some(question),
+            Heard::Answer(_) => panic!("a query is not an answer"),
+        }
+    }
+
     fn bytes(hex: &str) -> Vec<u8> {
         let hex: String = hex.split_whitespace().collect();
         data_encoding::HEXLOWER.decode(hex.as_bytes()).expect("hexadecimal digits")
@@ -148,10 +217,10 @@ mod tests {
     /// As libp2p-mdns 0.48 sends them, by which the first released nodes speak.
     #[test]
     fn nodes_that_use_libp2p_are_understood() {
-        let speaker = Speaker::new(Duration::from_secs(120));
+        let speaker = Speaker { id: 1, ..speaker() };
         let service = "04 5f703270 04 5f756470 05 6c6f63616c 00";
         let question = bytes(&format!("f8f8 0000 0001 0000 0000 0000 {service} 000c 0001"));
-        assert_eq!(speaker.hear(&question), Some(Heard::Question));
+        assert!(matches!(speaker.hear(&question), Some(Heard::Question(_))));
 
         let name = format!("08 736f6d65626f6479 {}", &service);
         let name_bytes = bytes(&name).len();
@@ -173,15 +242,65 @@ mod tests {
     // req: DSC-33
     #[test]
     fn a_node_is_understood_by_others_and_takes_nothing_from_itself() {
-        let [one, other] = [(); 2].map(|()| Speaker::new(Duration::from_secs(120)));
+        let [one, other] = [1, 2].map(|id| Speaker { id, ..speaker() });
         assert_ne!(one.peer, other.peer);
-        assert_eq!(other.hear(&one.question()), Some(Heard::Question));
+        assert!(matches!(other.hear(&one.question()), Some(Heard::Question(_))));
         assert_eq!(one.hear(&one.question()), None);
         let at = ["10.0.0.1:45454", "[fe80::1]:45454"].map(|at| at.parse().expect("an address"));
         let Some(Heard::Answer(named)) = other.hear(&one.answer(&at)) else { panic!("no answer") };
         assert_eq!(named.iter().map(|named| named.address).collect::<Vec<_>>(), at);
         assert!(named.iter().all(|named| named.peer == one.peer));
         assert_eq!(one.hear(&one.answer(&at)), None);
+    }
+
+    // req: DSC-43
+    #[test]
+    fn only_our_own_record_with_half_its_ttl_left_suppresses_the_answer() {
+        let (ours, other) = (speaker(), speaker());
+        for (of, ttl, is_answered) in
+            [(&ours, 120, false), (&ours, 60, false), (&ours, 59, true), (&other, 120, true)]
+        {
+            let pointer = RData::PTR(PTR(of.name.clone()));
+            let found = question(&ours, |query| {
+                query.add_answer(Record::from_rdata(name(SERVICE), ttl, pointer));
+            });
+            assert_eq!(found.is_some(), is_answered, "TTL {ttl}");
+        }
+    }
+
+    #[test]
+    fn only_standard_queries_for_the_pointer_are_answered() {
+        let ours = speaker();
+        for (kind, is_answered) in [(RecordType::ANY, true), (RecordType::A, false)] {
+            let found = question(&ours, |query| {
+                query.queries_mut()[0].set_query_type(kind);
+            });
+            assert_eq!(found.is_some(), is_answered, "{kind}");
+        }
+        let update = question(&ours, |query| {
+            query.set_op_code(OpCode::Update);
+        });
+        let failure = question(&ours, |query| {
+            query.set_response_code(ResponseCode::ServFail);
+        });
+        assert_eq!((update, failure), (None, None));
+    }
+
+    // req: DSC-44
+    #[test]
+    fn a_legacy_reply_repeats_the_id_and_one_question_and_has_a_short_ttl() {
+        let ours = speaker();
+        let asked = Query::query(name(SERVICE), RecordType::PTR);
+        let found = question(&ours, |query| {
+            query.add_queries(vec![asked.clone(); 50]);
+        });
+        let address = "10.0.0.1:45454".parse().expect("an address");
+        let reply = ours.legacy_reply(found.expect("a question"), &[address]);
+        let reply = Message::from_vec(&reply).expect("a message");
+        assert_eq!((reply.id(), reply.queries()), (!ours.id, &[asked][..]));
+        let records = reply.answers().iter().chain(reply.additionals());
+        let records: Vec<_> = records.map(|one| (one.ttl(), one.mdns_cache_flush())).collect();
+        assert_eq!(records, [(10, false); 2]);
     }
 
     #[test]

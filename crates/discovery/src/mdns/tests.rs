@@ -1,3 +1,6 @@
+#[cfg(target_os = "linux")]
+mod packets;
+
 use tortalk_testkit::namespace;
 
 use super::*;
@@ -55,6 +58,18 @@ fn what_strangers_announce_is_bounded() {
     assert_eq!((0..1000).filter(|_| reports.admit(start)).count(), REPORTS_MAX);
     assert!(!reports.admit(start + Duration::from_secs(9)));
     assert!(reports.admit(start + Duration::from_secs(10)));
+}
+
+#[test]
+fn a_goodbye_removes_only_the_announcement_of_its_own_peer_id() {
+    let (mut neighbours, now) = (Neighbours::default(), Instant::now());
+    let goodbye = |peer| Named { ttl: Duration::ZERO, ..named("10.0.0.1:4000", peer) };
+    let announced = named("10.0.0.1:4000", "new");
+    neighbours.note(announced.address, &announced, now);
+    assert!(!neighbours.note(announced.address, &goodbye("old"), now));
+    assert_eq!(neighbours.all(now), [announced.address]);
+    assert!(!neighbours.note(announced.address, &goodbye("new"), now));
+    assert_eq!(neighbours.all(now), []);
 }
 
 async fn next(events: &mut mpsc::Receiver<DiscoveryEvent>) -> DiscoveryEvent {

@@ -79,6 +79,15 @@ impl Neighbourhood {
 
     /// Runs until the node begins to end.
     pub(super) async fn run(mut self, links: Arc<Links>) {
+        self.serve(&links).await;
+        // A pending change to `nobody` rules out goodbye packets too.
+        // req: DSC-22
+        if *self.visibility.borrow() != Visibility::Nobody {
+            self.discovery.shut_down().await;
+        }
+    }
+
+    async fn serve(&mut self, links: &Links) {
         let (mut networks, mut moves) = (self.networks().list(), self.networks().moves());
         let sender = self.discovery.sender();
         links.observed().follow(sender.clone());
