@@ -13,34 +13,34 @@ macro_rules! examples {
     };
 }
 
-/// Talk to people: on the same network, through common contacts, through relays.
+/// End-to-end encrypted messaging over the local network, mutual contacts and relays
 #[derive(Debug, Parser)]
 #[command(
     name = "tortalk",
     version,
     after_help = EXIT_CODES,
     after_long_help = examples!(
-        "tortalk init --name Alice        make a profile, and show the address for others",
-        "tortalk chat mesh:…              talk to somebody, with the address that they gave you",
-        "tortalk run                      be found, and find who is near",
-        "tortalk nearby                   who that is";
+        "tortalk init --name Alice    create a profile and print your invite",
+        "tortalk chat mesh:…          chat with someone, using their invite",
+        "tortalk run                  stay online and discover people nearby",
+        "tortalk nearby               list the people nearby";
         "Exit codes:
-  0   done
-  1   the world: disk, network, or the other side
-  3   the profile: missing, damaged, in use, from a newer version, or its settings
-  4   the passphrase is wrong or missing
-  5   nobody or nothing of that name, or more than one
-  6   written, but not delivered within --wait
-  7   Safety is switched on, and Tor does not work: nothing leaves this computer,
-      or this network where you trust it
-  64  the command line is wrong
-  65  what was given cannot be used: address, card, name or text
+  0   success
+  1   disk, network or peer error
+  3   profile missing, damaged, in use or from a newer version; invalid settings
+  4   wrong or missing passphrase
+  5   the name matches nothing, or is ambiguous
+  6   message saved, but not delivered within --wait
+  7   Safety is on but Tor is not working: no traffic leaves this computer,
+      except to a local network that you trust
+  64  invalid command line
+  65  invalid input: invite, card, name or text
 
-Every error is one line on standard error. With --json it is also one object
-{\"error\":{\"kind\":…,\"message\":…}} on standard output.
+Each error is printed as one line on standard error. With --json it is also
+printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.
 
-The passphrase is asked for on the terminal, or read from --passphrase-file. It
-is never an argument, because other users can see those."
+The passphrase is read from the terminal or from --passphrase-file. It is never
+passed as an argument, because other users can see a process's arguments."
     )
 )]
 pub(crate) struct Cli {
@@ -52,9 +52,9 @@ pub(crate) struct Cli {
 
 /// What every command takes.
 #[derive(Debug, Args)]
-#[command(next_help_heading = "Options of every command")]
+#[command(next_help_heading = "Global options")]
 pub(crate) struct Global {
-    /// The profile: a name, or a path (with a slash in it) of its folder
+    /// Profile name, or the path to a profile folder (must contain a slash)
     #[arg(
         long,
         global = true,
@@ -65,11 +65,11 @@ pub(crate) struct Global {
     )]
     pub(crate) profile: OsString,
 
-    /// Print for programs: one JSON object per line
+    /// Print machine-readable output, one JSON object per line
     #[arg(long, global = true)]
     pub(crate) json: bool,
 
-    /// The file with the passphrase in its first line; `-` reads standard input
+    /// Read the passphrase from the first line of this file (`-` for standard input)
     #[arg(
         long,
         global = true,
@@ -79,7 +79,7 @@ pub(crate) struct Global {
     )]
     pub(crate) passphrase_file: Option<PathBuf>,
 
-    /// Say more on standard error; twice or three times for still more
+    /// Log to standard error (repeat up to three times for more detail)
     #[arg(short, long, global = true, action = clap::ArgAction::Count)]
     pub(crate) verbose: u8,
 
@@ -91,47 +91,47 @@ pub(crate) struct Global {
 /// What is to be done.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Make a profile: who you are, and a place for your messages
+    /// Create a profile with a new identity and message store
     #[command(after_help = examples!(
         "tortalk init --name Alice",
         "tortalk init --name Alice --passphrase",
         "tortalk --profile work init",
         "tortalk --profile ./test init",
-        "tortalk init --name Alice --lost mesh:…      the device with that address is lost"
+        "tortalk init --name Alice --lost mesh:…      replace the lost device with that invite"
     ))]
     Init(Init),
 
-    /// Show the address to be given to others
+    /// Print your invite, which others use to add you
     #[command(after_help = examples!(
         "tortalk address",
         "tortalk address --qr",
-        "tortalk address --bare      shorter, for somebody on the same network",
-        "tortalk address --new       when strangers misuse the one that you gave away"
+        "tortalk address --bare      short form, for someone on the same network",
+        "tortalk address --new       replace an invite that strangers are abusing"
     ))]
     Address(Address),
 
-    /// Accept somebody as a contact, and ask them to accept you
+    /// Add a contact and send them a contact request
     ///
-    /// The request goes to them when they are on the same network, or through
-    /// the relay in their address. Whoever asks you already is accepted.
+    /// The request is delivered over the local network or through the relay in their invite. If
+    /// they have already sent you a request, it is accepted.
     #[command(after_help = examples!(
         "tortalk add mesh:…",
         "tortalk add mesh:… --name Bob --text 'we met on the ferry'"
     ))]
     Add(Add),
 
-    /// Show and answer those who ask to be a contact
+    /// List, accept or decline contact requests
     #[command(after_help = examples!(
         "tortalk requests",
         "tortalk requests accept 5f0c2a91 --name Bob",
-        "tortalk requests decline 5f0c2a91      they are not told"
+        "tortalk requests decline 5f0c2a91      the sender is not notified"
     ))]
     Requests {
         #[command(subcommand)]
         command: Option<Requests>,
     },
 
-    /// Show and change contacts
+    /// Manage contacts
     #[command(after_help = examples!(
         "tortalk contacts",
         "tortalk contacts add mesh:… --name Bob",
@@ -142,55 +142,53 @@ pub(crate) enum Command {
         command: Option<Contacts>,
     },
 
-    /// Show who is linked right now
+    /// List the people who are currently connected
     #[command(after_help = examples!(
         "tortalk nearby",
         "tortalk nearby --wait 10",
-        "tortalk contacts add 5f0c2a91 --name Bob      accept somebody who is nearby"
+        "tortalk contacts add 5f0c2a91 --name Bob      add someone who is nearby"
     ))]
     Nearby(Nearby),
 
-    /// Send a text
+    /// Send a message
     ///
-    /// WHO is a contact's name, a `mesh:` address, or at least eight
-    /// digits of a torTalk number. The message is on the disk before
-    /// anything else happens, and leaves as soon as torTalk runs.
+    /// WHO is a contact's name, a `mesh:` invite, or at least eight digits of a torTalk number. The
+    /// message is saved to disk first, and is sent as soon as torTalk is running.
     #[command(after_help = examples!(
         "tortalk send Bob see you at eight",
         "tortalk send Bob --wait 60 -- --this-begins-with-dashes",
         "date | tortalk send Bob -",
-        "tortalk send Bob --wait 0 later      do not wait for the delivery"
+        "tortalk send Bob --wait 0 later      do not wait for delivery"
     ))]
     Send(Send),
 
-    /// Talk to somebody
+    /// Open an interactive chat
     ///
-    /// WHO is a contact's name. With a `mesh:` address, or digits that `nearby` shows, it
-    /// can be somebody new: they become a contact, and are asked to accept you.
+    /// WHO is a contact's name. To chat with someone new, give a `mesh:` invite or the digits that
+    /// `nearby` shows: this adds them as a contact and sends them a contact request.
     #[command(after_help = examples!(
         "tortalk chat Bob",
         "tortalk chat mesh:…",
-        "(sleep 1; echo hello) | tortalk chat Bob      lines in, lines out";
-        "/quit ends, /help says more. From a pipe each line is a message, also one that
-begins with a slash, but for these two; // stands for one slash."
+        "(sleep 1; echo hello) | tortalk chat Bob      use from a script";
+        "Type /quit to exit and /help for help. With piped input, every other line is sent
+as a message, even if it starts with a slash. A leading // sends a single slash."
     ))]
     Chat(Chat),
 
-    /// Show messages, the latest last
+    /// Show the message history, oldest first
     #[command(after_help = examples!(
         "tortalk history",
         "tortalk history Bob --limit 200",
         "tortalk history --search 'eight o'",
-        "tortalk history Bob --where      where each of my messages is, step by step",
+        "tortalk history Bob --where      show the delivery steps of each sent message",
         "tortalk history Bob --json | jq -r .text"
     ))]
     History(History),
 
-    /// Keep torTalk running until it is ended: find people, send, receive
+    /// Stay online to discover people and to send and receive messages
     ///
-    /// Other commands find it and let it do the work. With --json, events
-    /// come out as lines and requests go in as lines: the language of
-    /// `control.sock`.
+    /// Runs until stopped. Other commands on the same profile use this process. With --json, it
+    /// prints events and reads requests, one per line, in the protocol of `control.sock`.
     #[command(after_help = examples!(
         "tortalk run",
         "tortalk run --json --until-eof < requests",
@@ -198,16 +196,16 @@ begins with a slash, but for these two; // stands for one slash."
     ))]
     Run(Run),
 
-    /// Show how torTalk is doing
+    /// Show the status of torTalk and the profile
     #[command(after_help = examples!("tortalk status", "tortalk status --json"))]
     Status,
 
-    /// Show and change your relays: messages wait there while you are away
+    /// Manage the relays that store your messages while you are offline
     ///
-    /// Without one your address leads to you on the same network only. Anybody can run a
-    /// relay; it reads nothing.
+    /// Without a relay, your invite works only on the local network. Anyone can run a relay; it
+    /// cannot read your messages.
     #[command(after_help = examples!(
-        "tortalk relays                                  how it stands with them",
+        "tortalk relays                                  show their status",
         "tortalk relays add https://relay.example:8443"
     ))]
     Relays {
@@ -215,292 +213,289 @@ begins with a slash, but for these two; // stands for one slash."
         command: Option<Relays>,
     },
 
-    /// Hide from relays and networks where you are
+    /// Route traffic through Tor to hide your location
     ///
-    /// With Safety on, everything that leaves this network goes through Tor, and where
-    /// that does not work it does not leave. People on the same network are found on
-    /// networks that you trust alone.
+    /// With Safety on, all traffic that leaves the local network goes through Tor. If Tor is not
+    /// working, that traffic is not sent. Local discovery is limited to networks that you trust.
     #[command(after_help = examples!(
-        "tortalk safety                   how it stands, and which way each connection goes",
-        "tortalk safety on                switch it on, and wait until Tor works",
-        "tortalk safety trust wlan0       find people on the network that wlan0 is on"
+        "tortalk safety                   show the status and each connection's route",
+        "tortalk safety on                turn Safety on and wait until Tor is ready",
+        "tortalk safety trust wlan0       allow discovery on the network of wlan0"
     ))]
     Safety {
         #[command(subcommand)]
         command: Option<Safety>,
     },
 
-    /// Look for what is wrong
+    /// Diagnose problems
     ///
-    /// The first line says what is wrong and what to do about it, or that
-    /// everything looks right; below stands every check. Looked at are the
-    /// profile and its disk, the clock, interfaces, port, firewall and multicast
-    /// of this machine, and what torTalk, if it runs, has noticed of neighbours and
-    /// relays. Nothing is changed. The exit code is 1 when something is wrong.
+    /// The first line names the main problem and its remedy, or says that none was found. A list of
+    /// all checks follows. They cover the profile and its disk; this computer's clock, interfaces,
+    /// port, firewall and multicast; and, if torTalk is running, nearby peers and relays. Nothing
+    /// is changed. The exit code is 1 if a problem is found.
     #[command(after_help = examples!("tortalk doctor", "tortalk doctor --json"))]
     Doctor,
 
-    /// Go on when contacts and messages are damaged or gone
+    /// Recover what is readable from a damaged database
     ///
-    /// Saved is what can still be read. What that is and what is lost is said first,
-    /// and nothing is changed before you agree. The damaged file is kept beside the
-    /// new one. Where you have a backup of the file, put that in its place instead.
+    /// Reports what can be recovered and what is lost, and changes nothing until you confirm. The
+    /// damaged file is kept next to the new one. If you have a backup of the file, restore that
+    /// instead.
     #[command(after_help = examples!(
         "tortalk repair",
-        "tortalk repair --yes      without asking"
+        "tortalk repair --yes      do not ask for confirmation"
     ))]
     Repair(Repair),
 
-    /// See it work: people meet, talk, are away, are killed and come back
+    /// Run a demo of chatting, offline delivery and crash recovery
     ///
-    /// Everything happens in temporary profiles on this computer. The exit code
-    /// is 1 when anything does not hold.
+    /// The demo uses temporary profiles on this computer. The exit code is 1 if a check fails.
     #[command(after_help = examples!("tortalk demo", "tortalk demo --lan"))]
     Demo(DemoArgs),
 
-    /// For the day on which your device is lost or your key is stolen
+    /// Manage the recovery code for a lost device or stolen key
     ///
-    /// A recovery code on paper proves to your contacts that you are still you, when a key
-    /// cannot do it any more. It is nowhere in the profile, and never an argument: it is typed,
-    /// or read from standard input.
+    /// The code on your recovery sheet proves your identity to your contacts when your key no
+    /// longer can. It is not stored in the profile and is never passed as an argument: type it at
+    /// the prompt or pipe it to standard input.
     #[command(after_help = examples!(
-        "tortalk recovery                whether there is a code for this profile",
-        "tortalk recovery new            make one, and show the sheet",
-        "tortalk recovery check          whether your sheet is the right one",
-        "tortalk recovery stolen         somebody else has my key: go on with another one",
-        "tortalk recovery lost mesh:…    my other device is lost; this is the new one"
+        "tortalk recovery                show whether this profile has a recovery code",
+        "tortalk recovery new            create a code and print the recovery sheet",
+        "tortalk recovery check          check that your sheet matches this profile",
+        "tortalk recovery stolen         replace a stolen key",
+        "tortalk recovery lost mesh:…    make this device replace a lost one"
     ))]
     Recovery {
         #[command(subcommand)]
         command: Option<Recovery>,
     },
 
-    /// Set or remove the passphrase of the profile
+    /// Set or remove the profile's passphrase
     #[command(after_help = examples!("tortalk passphrase set", "tortalk passphrase remove"))]
     Passphrase {
         #[command(subcommand)]
         command: Passphrase,
     },
 
-    /// Print what a shell needs to complete commands
+    /// Print a shell completion script
     #[command(after_help = examples!(
         "tortalk completions bash > ~/.local/share/bash-completion/completions/tortalk",
         "tortalk completions zsh > ~/.zfunc/_tortalk"
     ))]
     Completions {
-        /// The shell
+        /// The shell to generate the script for
         shell: Shell,
     },
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Init {
-    /// The name that others see; may be left out
+    /// The name that others see (optional)
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) name: String,
 
-    /// Protect the profile with a passphrase, which is asked for
+    /// Prompt for a passphrase to protect the profile
     #[arg(long)]
     pub(crate) passphrase: bool,
 
-    /// I have lost the device on which this was my address: asks for the recovery code, and
-    /// my contacts recognise me
+    /// Replace the lost device that had this invite. Prompts for its recovery code, so that your
+    /// contacts recognise you
     #[arg(long, value_name = "ADDRESS")]
     pub(crate) lost: Option<String>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Address {
-    /// Show it as a QR code
+    /// Also show the invite as a QR code
     #[arg(long)]
     pub(crate) qr: bool,
 
-    /// Only who I am: shorter, enough for somebody on the same network
+    /// Print only your identity, which is shorter and enough on the local network
     #[arg(long)]
     pub(crate) bare: bool,
 
-    /// Make a new address first: the old ones lead nowhere any more, contacts stay
+    /// Create a new invite first. Old invites stop working; contacts are kept
     #[arg(long)]
     pub(crate) new: bool,
 }
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Add {
-    /// A `mesh:` address, or digits of the torTalk number of somebody nearby
+    /// A `mesh:` invite, or digits of the torTalk number of someone nearby
     pub(crate) address: String,
 
-    /// What to call them; without it what they call themselves
+    /// Name for the contact [default: the name they chose]
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) name: String,
 
-    /// What to say to them with it, at most 1,024 bytes
+    /// Message to include in the request (at most 1,024 bytes)
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) text: String,
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Requests {
-    /// Show who asks to be a contact
+    /// List contact requests
     #[command(after_help = examples!("tortalk requests list", "tortalk requests list --json"))]
     List,
 
-    /// Accept somebody who asks
+    /// Accept a contact request
     #[command(after_help = examples!("tortalk requests accept 5f0c2a91 --name Bob"))]
     Accept {
-        /// At least eight digits of their number, as `list` shows it
+        /// At least eight digits of the sender's torTalk number, as shown by `list`
         who: String,
-        /// What to call them; without it what they call themselves
+        /// Name for the contact [default: the name they chose]
         #[arg(long, default_value = "", hide_default_value = true)]
         name: String,
     },
 
-    /// Forget somebody's request; they are not told
+    /// Decline a contact request without notifying the sender
     #[command(after_help = examples!(
         "tortalk requests decline 5f0c2a91",
-        "tortalk contacts block 5f0c2a91      if they shall not ask again"
+        "tortalk contacts block 5f0c2a91      also prevent further requests"
     ))]
     Decline {
-        /// At least eight digits of their number, as `list` shows it
+        /// At least eight digits of the sender's torTalk number, as shown by `list`
         who: String,
     },
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Contacts {
-    /// Show all contacts
+    /// List all contacts
     #[command(after_help = examples!("tortalk contacts list", "tortalk contacts list --json"))]
     List,
 
-    /// Accept somebody as a contact
+    /// Add a contact
     #[command(after_help = examples!(
         "tortalk contacts add mesh:… --name Bob",
-        "tortalk contacts add 5f0c2a91 --name Bob      somebody whom `nearby` shows"
+        "tortalk contacts add 5f0c2a91 --name Bob      someone listed by `nearby`"
     ))]
     Add(Add),
 
-    /// Accept somebody by the contact card that they exported
+    /// Add a contact from their exported contact card
     #[command(after_help = examples!(
         "tortalk contacts import bob.card",
         "tortalk contacts import - --name Bob < bob.card"
     ))]
     Import {
-        /// The file; `-` reads standard input
+        /// The card file (`-` for standard input)
         file: PathBuf,
-        /// What to call them; without it the name in the card
+        /// Name for the contact [default: the name in the card]
         #[arg(long, default_value = "", hide_default_value = true)]
         name: String,
     },
 
-    /// Write my contact card, for somebody whom I want as a contact
+    /// Export your contact card, for someone you want as a contact
     #[command(after_help = examples!(
         "tortalk contacts export-card alice.card",
         "tortalk contacts export-card | ssh bob tortalk contacts import -"
     ))]
     ExportCard {
-        /// The file, which must not exist yet; without it standard output
+        /// The file to create, which must not exist [default: standard output]
         file: Option<PathBuf>,
     },
 
-    /// Is this really Bob? Compare a number with a contact
+    /// Verify a contact by comparing safety numbers
     ///
-    /// Both sides see the same number exactly when nobody stands between them.
-    /// Compare it face to face or on the telephone.
+    /// You both see the same number if and only if no one is intercepting your conversation.
+    /// Compare it in person or by phone.
     #[command(after_help = examples!(
         "tortalk contacts verify Bob",
-        "tortalk contacts verify Bob --yes      it is the same on both sides",
+        "tortalk contacts verify Bob --yes      the numbers match",
         "tortalk contacts verify Bob --undo"
     ))]
     Verify {
-        /// Whom
+        /// A contact's name, an invite, or digits of a torTalk number
         who: String,
-        /// Note that the number is the same on both sides, without asking
+        /// Mark the contact as verified without prompting
         #[arg(long)]
         yes: bool,
-        /// Note that the number was not compared
+        /// Mark the contact as not verified
         #[arg(long, conflicts_with = "yes")]
         undo: bool,
     },
 
-    /// Call a contact something else
+    /// Rename a contact
     #[command(after_help = examples!("tortalk contacts rename Bob 'Bob from work'"))]
     Rename {
-        /// Whom
+        /// A contact's name, an invite, or digits of a torTalk number
         who: String,
         /// The new name
         name: String,
     },
 
-    /// Make a contact a stranger again
+    /// Remove a contact
     ///
-    /// What was said stays in the history; what has not arrived is not sent any
-    /// more. What they know of how to reach you does not work any more.
+    /// The history is kept, and undelivered messages are cancelled. The details they had for
+    /// reaching you stop working.
     #[command(after_help = examples!("tortalk contacts remove Bob"))]
     Remove {
-        /// Whom
+        /// A contact's name, an invite, or digits of a torTalk number
         who: String,
     },
 
-    /// Let nothing of theirs in
+    /// Block everything from someone
     #[command(after_help = examples!(
         "tortalk contacts block Bob",
-        "tortalk contacts block 5f0c2a91      somebody who is no contact"
+        "tortalk contacts block 5f0c2a91      someone who is not a contact"
     ))]
     Block {
-        /// Whom
+        /// A contact's name, an invite, or digits of a torTalk number
         who: String,
     },
 
-    /// Let their messages in again
+    /// Unblock someone
     #[command(after_help = examples!("tortalk contacts unblock Bob"))]
     Unblock {
-        /// Whom
+        /// A contact's name, an invite, or digits of a torTalk number
         who: String,
     },
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Relays {
-    /// Show them, and how it stands with each
+    /// List your relays and their status
     #[command(after_help = examples!("tortalk relays list", "tortalk relays list --json"))]
     List,
 
-    /// Have one more, and wait until it is reached
+    /// Add a relay and wait until it is connected
     #[command(after_help = examples!(
         "tortalk relays add https://relay.example:8443",
-        "tortalk relays add http://….onion:80      reached through Tor"
+        "tortalk relays add http://….onion:80      connects through Tor"
     ))]
     Add {
-        /// Where it is, as whoever runs it says
+        /// The relay's URL, as given by its operator
         url: String,
-        /// Let others on the way see who talks with it: it has no certificate
+        /// Allow a relay without a certificate. Others on the network path can see who uses it
         #[arg(long)]
         insecure: bool,
     },
 
-    /// Leave one
+    /// Remove a relay
     #[command(after_help = examples!("tortalk relays remove https://relay.example:8443"))]
     Remove {
-        /// Where it is, as `tortalk relays` shows it
+        /// The relay's URL, as shown by `tortalk relays`
         url: String,
     },
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Safety {
-    /// Show how it stands, and which way each connection goes
+    /// Show the status of Safety and the route of each connection
     #[command(after_help = examples!("tortalk safety status", "tortalk safety status --json"))]
     Status,
 
-    /// Switch it on, and wait until Tor works
+    /// Turn Safety on and wait until Tor is ready
     ///
-    /// It stays on whatever happens, also when this is ended with Ctrl-C. The exit
-    /// code is 7 when it is on and Tor does not work; the line says why and what to do.
+    /// Safety stays on even if this command fails or you press Ctrl-C. If Safety is on but Tor is
+    /// not working, the exit code is 7 and the error gives the cause and remedy.
     #[command(after_help = examples!(
         "tortalk safety on",
         "tortalk safety on --wait 0      do not wait for Tor"
     ))]
     On {
-        /// How long to wait for Tor; 0 does not wait
+        /// How long to wait for Tor (0 to return immediately)
         #[arg(
             long,
             value_name = "SECONDS",
@@ -510,38 +505,38 @@ pub(crate) enum Safety {
         wait: u64,
     },
 
-    /// Switch it off: relays see where you are
+    /// Turn Safety off, so that relays see your IP address
     #[command(after_help = examples!("tortalk safety off"))]
     Off,
 
-    /// Let connections take other ways through Tor from now on
+    /// Use new Tor circuits from now on
     #[command(after_help = examples!("tortalk safety new-circuits"))]
     NewCircuits,
 
-    /// Find people on a network, and be found there, with Safety on too
+    /// Allow discovery on a network even when Safety is on
     ///
-    /// What is trusted is the network on which the interface is now: on another one it
-    /// does not count.
+    /// This trusts the network that the interface is connected to now, not any other network that
+    /// it joins later.
     #[command(after_help = examples!(
-        "tortalk safety                  shows the networks",
+        "tortalk safety                  list the networks",
         "tortalk safety trust wlan0"
     ))]
     Trust {
-        /// The interface, as `tortalk safety` shows it
+        /// The network interface, as shown by `tortalk safety`
         interface: String,
     },
 
-    /// Trust a network no more
+    /// Stop trusting a network
     #[command(after_help = examples!("tortalk safety distrust wlan0"))]
     Distrust {
-        /// The interface, as `tortalk safety` shows it
+        /// The network interface, as shown by `tortalk safety`
         interface: String,
     },
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Nearby {
-    /// Where torTalk does not run yet: how long to look
+    /// How long to search if torTalk is not already running
     #[arg(
         long,
         value_name = "SECONDS",
@@ -553,14 +548,14 @@ pub(crate) struct Nearby {
 
 #[derive(Debug, Args)]
 pub(crate) struct Send {
-    /// To whom
+    /// The recipient
     pub(crate) who: String,
 
-    /// The text; several words become one text; `-` alone reads standard input
+    /// The message. Multiple words are joined with spaces; a single `-` reads standard input
     #[arg(required = true)]
     pub(crate) text: Vec<String>,
 
-    /// How long to wait for the delivery; 0 does not wait
+    /// How long to wait for delivery (0 to return immediately)
     #[arg(
         long,
         value_name = "SECONDS",
@@ -572,85 +567,85 @@ pub(crate) struct Send {
 
 #[derive(Debug, Args)]
 pub(crate) struct Chat {
-    /// With whom
+    /// The person to chat with
     pub(crate) who: String,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct History {
-    /// With whom; without it everybody
+    /// Show only the conversation with this person
     pub(crate) who: Option<String>,
 
-    /// Only messages with all of these words
+    /// Show only messages that contain all of these words
     #[arg(long, value_name = "WORDS")]
     pub(crate) search: Option<String>,
 
-    /// At most this many, the latest
+    /// Show at most the N most recent messages
     #[arg(long, value_name = "N", default_value_t = 50)]
     pub(crate) limit: usize,
 
-    /// Where is my message? Below each of mine: what has happened to it, and what comes next
+    /// Show the delivery steps below each sent message, including the next one
     #[arg(long = "where")]
     pub(crate) steps: bool,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Run {
-    /// With --json: end when standard input ends
+    /// Exit when standard input is closed (requires --json)
     #[arg(long)]
     pub(crate) until_eof: bool,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Repair {
-    /// Go on with what is saved, without asking
+    /// Repair without asking for confirmation
     #[arg(long)]
     pub(crate) yes: bool,
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Recovery {
-    /// Show whether there is a recovery code for this profile
+    /// Show whether this profile has a recovery code
     #[command(after_help = examples!("tortalk recovery status", "tortalk recovery status --json"))]
     Status,
 
-    /// Make a recovery code, and show the sheet for it
+    /// Create a recovery code and print the recovery sheet
     #[command(after_help = examples!(
         "tortalk recovery new",
-        "tortalk recovery new --replace      the first sheet is gone"
+        "tortalk recovery new --replace      the first sheet is lost"
     ))]
     New {
-        /// Make another one. Contacts who have seen the first believe that one alone
+        /// Replace the existing code. Contacts who know of the first code accept only that one
         #[arg(long)]
         replace: bool,
     },
 
-    /// Find out whether a sheet is the one of this profile
+    /// Check that a recovery code belongs to this profile
     #[command(after_help = examples!("tortalk recovery check"))]
     Check,
 
-    /// On a new device: let the contacts of a lost one recognise me
+    /// Replace a lost device, so that its contacts recognise you
     ///
-    /// The same as `tortalk init --lost`, for a profile that is there already.
+    /// Like `tortalk init --lost`, but for an existing profile on the new device.
     #[command(after_help = examples!("tortalk recovery lost mesh:…"))]
     Lost {
-        /// The address on the sheet of the lost device
+        /// The invite on the lost device's recovery sheet
         address: String,
     },
 
-    /// Go on with another key, because somebody else has yours
+    /// Replace a stolen key
     ///
-    /// You keep contacts and messages, and get a new address and a new sheet. Your contacts
-    /// are told as soon as torTalk runs; whoever has the old key is refused by them.
+    /// You keep your contacts and messages, and get a new invite and a new recovery sheet. Your
+    /// contacts are notified as soon as torTalk runs, and then reject anyone who uses the old key.
     #[command(after_help = examples!(
         "tortalk recovery stolen",
-        "tortalk recovery stolen --text 'My laptop was stolen. This is my new address.'"
+        "tortalk recovery stolen --text 'My laptop was stolen. This is my new key.'"
     ))]
     Stolen {
-        /// What contacts with an older torTalk read, who have to accept you anew
+        /// Message for contacts with an older torTalk, who must accept you again
         #[arg(
             long,
-            default_value = "My old key is in other hands. This is my new one.",
+            default_value = "My old key was stolen. This is my new one.",
             value_name = "TEXT"
         )]
         text: String,
@@ -659,29 +654,28 @@ pub(crate) enum Recovery {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Passphrase {
-    /// Set or change it
+    /// Set or change the passphrase
     #[command(after_help = examples!(
         "tortalk passphrase set",
         "tortalk passphrase set --passphrase-file old --new-passphrase-file new"
     ))]
     Set {
-        /// The file with the new passphrase in its first line; `-` reads
-        /// standard input
+        /// Read the new passphrase from the first line of this file (`-` for standard input)
         #[arg(long, value_name = "PATH|-")]
         new_passphrase_file: Option<PathBuf>,
     },
 
-    /// Remove it: only the rights of the folder protect the profile then
+    /// Remove the passphrase, leaving only the folder's permissions to protect the profile
     #[command(after_help = examples!("tortalk passphrase remove"))]
     Remove,
 }
 
-const EXIT_CODES: &str = "Exit codes and examples: tortalk --help";
+const EXIT_CODES: &str = "See `tortalk --help` for exit codes and examples.";
 
 /// Arguments of `tortalk demo`.
 #[derive(Debug, Args)]
 pub(crate) struct DemoArgs {
-    /// Only the first part: two people on one network, no relay
+    /// Run only the first part: two users on one network, without a relay
     #[arg(long)]
     pub(crate) lan: bool,
 }

@@ -43,11 +43,11 @@ const LAST_LINES_FOR: Duration = Duration::from_secs(10);
 /// How long whoever quits waits for a node that is to take their last words.
 const LAST_WORDS_FOR: Duration = Duration::from_secs(3);
 
-const HELP: &str = "Enter sends. /quit or Ctrl-D ends. // at the beginning sends a text that \
-                    begins with a slash. The arrows go through the line and the lines before it.";
+const HELP: &str = "Press Enter to send, and /quit or Ctrl-D to exit. Type // to start a message \
+                    with a slash. The arrow keys move the cursor and recall earlier lines.";
 /// Why what was written while no node was there is not sent.
-const HELD: &str = "torTalk has ended, and what was written since then was not sent: start it with \
-                    `tortalk run` and write it again";
+const HELD: &str = "torTalk has stopped, and the messages typed since then were not sent: start it \
+                    with `tortalk run` and send them again";
 
 pub(crate) async fn chat(context: &Context, args: args::Chat) -> Result<(), Failure> {
     let mut link = Link::open(context).await?;
@@ -133,7 +133,7 @@ impl Chat<'_, '_> {
         let (before, after) = editor.text();
         if !(before.is_empty() && after.is_empty()) {
             self.paper.leave();
-            self.paper.notice(&format!("This was not sent: {before}{after}"))?;
+            self.paper.notice(&format!("Not sent: {before}{after}"))?;
         }
         done
     }
@@ -265,15 +265,14 @@ impl Chat<'_, '_> {
                     }
                 }
                 Action::Dropped => {
-                    self.paper.notice("Ctrl-C again ends; the arrow up brings the line back")?;
+                    self.paper.notice("Press Ctrl-C again to exit, or Up to restore the line")?;
                 }
                 Action::TooLong(bytes) => self.paper.notice(&piped::too_long(bytes))?,
                 Action::Full => is_full = true,
             }
         }
         if is_full {
-            let line = "The line is full, and the end of what was typed is not in it: send it in \
-                        parts";
+            let line = "The line is too long and was cut off: send it in parts";
             self.paper.notice(line)?;
         }
         self.paper.draw(|screen| screen.prompt(editor.text()))?;
@@ -293,7 +292,7 @@ impl Chat<'_, '_> {
             Meant::Unknown(text) => {
                 let word = text.split_whitespace().next().unwrap_or_default();
                 let line = format!(
-                    "{} is no command: Enter again sends it as a text, /help says what can be done",
+                    "{} is not a command: press Enter again to send it as a message, or type /help",
                     text::cut(word, COMMAND_COLUMNS)
                 );
                 self.asked_about = Some(text);
@@ -316,7 +315,8 @@ impl Chat<'_, '_> {
             Ok(taken) => Ok(taken),
             Err(Trouble::Failed(failure)) => Err(failure),
             Err(Trouble::Gone) => {
-                self.paper.notice(&format!("This leaves when torTalk runs again: {text}"))?;
+                self.paper
+                    .notice(&format!("Will be sent when torTalk is running again: {text}"))?;
                 self.held.push(Held { text, line: self.lines.read, asked });
                 Ok(Taken::Yes)
             }
@@ -365,8 +365,8 @@ impl Chat<'_, '_> {
             News::Event(line) => self.event(line).await,
             News::Back => self.back().await,
             News::Locked => {
-                let line = "torTalk has ended, and this profile has a passphrase: start it with \
-                            `tortalk run`, and the chat goes on";
+                let line = "torTalk has stopped and this profile has a passphrase: start it with \
+                            `tortalk run` to resume the chat";
                 self.paper.notice(line).map_err(Trouble::from)
             }
         };
@@ -405,7 +405,7 @@ impl Chat<'_, '_> {
                 self.message(*message).await?;
             }
             NodeEvent::Received { message } => {
-                let line = format!("{} has written to you", text::one_line(&message.name));
+                let line = format!("New message from {}", text::one_line(&message.name));
                 self.paper.notice(&line)?;
             }
             NodeEvent::State { message_id, identity, .. }
@@ -417,10 +417,10 @@ impl Chat<'_, '_> {
                 self.state(at, &message_id, state, peers).await?;
             }
             NodeEvent::PeerUp { identity, .. } if identity == me => {
-                self.paper.notice(&format!("{name} is here"))?;
+                self.paper.notice(&format!("{name} is online"))?;
             }
             NodeEvent::PeerDown { identity, .. } if identity == me => {
-                self.paper.notice(&format!("{name} is not here any more"))?;
+                self.paper.notice(&format!("{name} went offline"))?;
             }
             NodeEvent::Contact { contact } if contact.identity == me => self.changed(contact)?,
             NodeEvent::ContactRequest { request } => self.paper.notice(&asks(&request))?,
@@ -452,9 +452,9 @@ impl Chat<'_, '_> {
     fn gap(&mut self, missing: u64) -> Result<(), Failure> {
         let name = text::one_line(&self.contact.name);
         self.paper.notice(&match missing {
-            0 => format!("Nothing of {name} is missing any more"),
-            1 => format!("A message of {name} has not come yet"),
-            n => format!("{n} messages of {name} have not come yet"),
+            0 => format!("All missing messages from {name} have arrived"),
+            1 => format!("1 message from {name} has not arrived yet"),
+            n => format!("{n} messages from {name} have not arrived yet"),
         })
     }
 
@@ -582,7 +582,7 @@ fn unless_gone(done: Result<(), Trouble>) -> Result<(), Failure> {
 /// Where nothing was said yet that could go on.
 fn ended(trouble: Trouble) -> Failure {
     match trouble {
-        Trouble::Gone => Failure::world("torTalk has just ended: try again"),
+        Trouble::Gone => Failure::world("torTalk has just stopped: try again"),
         Trouble::Failed(failure) => failure,
     }
 }

@@ -74,7 +74,7 @@ fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
     let mut answer = String::new();
     io::stdin()
         .read_line(&mut answer)
-        .map_err(|error| Failure::world(format!("the answer cannot be read ({error})")))?;
+        .map_err(|error| Failure::world(format!("cannot read the answer ({error})")))?;
     Ok(match answer.trim().to_lowercase().as_str() {
         "y" | "yes" => Some(true),
         "n" | "no" => Some(false),
@@ -93,13 +93,18 @@ fn read_text(path: &Path) -> Result<String, Failure> {
     let name =
         if path == Path::new("-") { "standard input".into() } else { path.to_string_lossy() };
     read.map_err(|error| {
-        Failure::new(Exit::Data, format!("{name}: cannot be read ({error}): give another file"))
+        Failure::new(
+            Exit::Data,
+            format!("{name}: cannot read the file ({error}): check the path and its permissions"),
+        )
     })?;
     if bytes.len() as u64 > INPUT_BYTES_MAX {
-        let line = format!("{name}: more than {INPUT_BYTES_MAX} bytes: give the right file");
+        let line = format!(
+            "{name}: larger than {INPUT_BYTES_MAX} bytes: check that this is the right file"
+        );
         return Err(Failure::new(Exit::Data, line));
     }
     Encoding::read(&bytes).map(|(text, _)| text).map_err(|_| {
-        Failure::new(Exit::Data, format!("{name}: this is not UTF-8 text: give a text file"))
+        Failure::new(Exit::Data, format!("{name}: not valid UTF-8: provide a text file"))
     })
 }

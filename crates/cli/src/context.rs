@@ -95,7 +95,7 @@ impl Context {
                 if self.passphrase_file.is_some() || tries == TRIES {
                     return Err(NoPassphrase::None);
                 }
-                crate::output::warn("the passphrase is wrong: try again");
+                crate::output::warn("wrong passphrase: try again");
             }
             tries += 1;
             let passphrase = match &self.passphrase_file {
@@ -116,7 +116,7 @@ fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, Failure> {
     profiles::folder(profile).map_err(|error| {
         let line = match error {
             FolderError::NoHome => {
-                format!("{error}: give the profile's folder with --profile PATH")
+                format!("{error}: specify the profile folder with --profile PATH")
             }
             error => format!("--profile {}: {error}", profile.display()),
         };

@@ -28,7 +28,8 @@ pub(crate) async fn run(context: &Context, args: &DemoArgs) -> Result<(), Failur
 }
 
 async fn play(stage: Stage, args: &DemoArgs) -> Result<(), Problem> {
-    let folder = tempfile::tempdir().map_err(|error| format!("no temporary folder: {error}"))?;
+    let folder = tempfile::tempdir()
+        .map_err(|error| format!("cannot create a temporary folder: {error}"))?;
     let folder = folder.path();
     let mut alice = Actor::new("alice", folder).await?;
     let mut bob = Actor::new("bob", folder).await?;
@@ -50,6 +51,6 @@ async fn play(stage: Stage, args: &DemoArgs) -> Result<(), Problem> {
     }
     alice.stop().await?;
     bob.stop().await?;
-    let line = "OK: nothing lost, nothing twice, no state ahead of its evidence";
+    let line = "OK: no messages lost, no duplicates, no delivery state without evidence";
     stage.print(&format!("\n{}", stage.out.paint(Style::Good, line)))
 }

@@ -10,9 +10,10 @@ use crate::output::{Output, Style};
 use crate::passphrase;
 
 /// What somebody without a terminal can do about a passphrase.
-const GIVE_IT: &str = ": give it with --passphrase-file";
+const GIVE_IT: &str = ": provide it with --passphrase-file";
 /// The first line where nothing is wrong and not everything was seen.
-const LOCKED: &str = "what was looked at looks right, but not the profile, which has a passphrase";
+const LOCKED: &str =
+    "no problems found, but the profile was not checked because it needs a passphrase";
 
 pub(crate) async fn doctor(context: &Context) -> Result<(), Failure> {
     let can_ask = context.passphrase_file.is_some() || passphrase::is_interactive();
@@ -36,14 +37,14 @@ fn tell(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
             None if doctor::was_locked(&found) => {
                 out.paint(Style::Waiting, &format!("{LOCKED}{GIVE_IT}"))
             }
-            None => out.paint(Style::Good, "everything looks right"),
+            None => out.paint(Style::Good, "no problems found"),
         })?;
         found.sort_by_key(|finding| finding.place);
         for finding in &found {
             let (mark, style) = match finding.verdict {
                 Verdict::Good => ("ok   ", Style::Good),
                 Verdict::Note => ("note ", Style::Waiting),
-                Verdict::Wrong => ("WRONG", Style::Bad),
+                Verdict::Wrong => ("ERROR", Style::Bad),
             };
             let (mark, word) = (out.paint(style, mark), finding.check.word());
             out.line(&format!("  {mark} {word:<10} {}", finding.line))?;

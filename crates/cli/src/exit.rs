@@ -80,7 +80,7 @@ impl Failure {
         if error.kind() == io::ErrorKind::BrokenPipe {
             return Self::quiet(Exit::Done);
         }
-        Self::world(format!("the output cannot be written ({error}): look where it goes"))
+        Self::world(format!("cannot write the output ({error}): check its destination"))
     }
 }
 

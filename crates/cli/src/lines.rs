@@ -55,7 +55,7 @@ fn late(message: &MessageLine) -> Option<String> {
 
 /// What was said with a contact request, if anything.
 fn request_lines(out: Output, text: &str, incoming: bool) -> Vec<String> {
-    let what = if incoming { "(asked to be a contact)" } else { "(asked them to accept you)" };
+    let what = if incoming { "(contact request)" } else { "(your contact request)" };
     let mut lines = text::lines(text);
     if let Some(first) = lines.first_mut() {
         *first = format!("{} {first}", out.paint(Style::Faint, what)).trim_end().to_owned();
@@ -80,17 +80,17 @@ pub(crate) fn carriers_of(message: &MessageLine) -> Option<Request> {
 
 /// What becomes of a message that has not arrived yet. `running`: by a node that stays.
 pub(crate) const fn goes_on(running: bool) -> &'static str {
-    if running { "torTalk goes on trying" } else { "`tortalk run` goes on trying" }
+    if running { "torTalk will keep trying" } else { "`tortalk run` will keep trying" }
 }
 
 /// That a stranger asks, and how to say yes.
 pub(crate) fn asks(request: &RequestedLine) -> String {
     let number = text::digits(&request.identity);
     let who = match &*request.own_name {
-        "" => "Somebody without a name".to_owned(),
-        name => format!("Somebody called “{}”", text::one_line(name)),
+        "" => "Someone with no name".to_owned(),
+        name => format!("Someone named “{}”", text::one_line(name)),
     };
-    format!("{who} asks to be a contact: `tortalk add {number}` says yes")
+    format!("{who} sent you a contact request: accept it with `tortalk add {number}`")
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@
 
 // Under the fuzzer hashes stand in for signatures and seals.
 #[cfg(fuzzing)]
-compile_error!("a program for people is never built with cfg(fuzzing)");
+compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
 mod args;
 mod chat;
@@ -56,7 +56,7 @@ fn main() -> ExitCode {
 /// where the command's own options stand.
 fn checked(cli: Cli) -> Result<Cli, clap::Error> {
     if matches!(&cli.command, Command::Run(run) if run.until_eof) && !cli.global.json {
-        let line = "--until-eof goes with --json only: add that or leave both out";
+        let line = "--until-eof requires --json: add --json or remove --until-eof";
         return Err(Cli::command().error(ErrorKind::MissingRequiredArgument, line));
     }
     Ok(cli)
@@ -71,7 +71,7 @@ fn run(cli: Cli) -> Result<(), Failure> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .enable_all()
         .build()
-        .map_err(|error| Failure::world(format!("no threads can be started ({error})")))?;
+        .map_err(|error| Failure::world(format!("cannot start threads ({error})")))?;
     let result = runtime.block_on(commands::run(&context, cli.command));
     // A thread that still reads standard input would hold us up.
     runtime.shutdown_background();
@@ -98,12 +98,12 @@ fn usage_line(error: &clap::Error) -> String {
         None => "see `tortalk --help`".to_owned(),
     };
     if error.kind() == ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
-        return format!("a command is missing: {help}");
+        return format!("missing subcommand: {help}");
     }
     if error.kind() == ErrorKind::InvalidUtf8
         && let Some(argument) = std::env::args_os().skip(1).find(|arg| arg.to_str().is_none())
     {
-        return format!("`{}` is not UTF-8 text: write it anew; {help}", argument.display());
+        return format!("`{}` is not valid UTF-8: type it again; {help}", argument.display());
     }
     // The parts of the message are paragraphs; what is behind `Usage` is help.
     let text = error.to_string();

@@ -31,7 +31,7 @@ pub(crate) fn read(path: &Path) -> Result<(Passphrase, Option<Passphrase>), Fail
     };
     let line = line.map_err(|error| {
         let path = path.display();
-        fail(format!("{path}: the passphrase cannot be read ({error}): give another file"))
+        fail(format!("{path}: cannot read the passphrase ({error}): check the file"))
     })?;
     let (line, marked) = without_mark(line);
     Ok((checked(line)?, marked.and_then(Passphrase::new)))
@@ -41,13 +41,13 @@ pub(crate) fn read(path: &Path) -> Result<(Passphrase, Option<Passphrase>), Fail
 pub(crate) fn ask(prompt: &str) -> Result<Passphrase, Failure> {
     if !is_interactive() {
         return Err(fail(
-            "there is no terminal to ask for the passphrase: give it with --passphrase-file",
+            "no terminal to prompt for the passphrase: provide it with --passphrase-file",
         ));
     }
     let typed = rpassword::prompt_password(format!("{prompt}: "));
     checked(typed.map_err(|error| {
         fail(format!(
-            "the passphrase cannot be asked for ({error}): give it with --passphrase-file"
+            "cannot prompt for the passphrase ({error}): provide it with --passphrase-file"
         ))
     })?)
 }
@@ -58,12 +58,12 @@ pub(crate) fn ask_for_new() -> Result<Passphrase, Failure> {
         return ask("");
     }
     let failed = |error: io::Error| {
-        fail(format!("the passphrase cannot be asked for ({error}): give it with a file"))
+        fail(format!("cannot prompt for the passphrase ({error}): provide it in a file"))
     };
     let first = rpassword::prompt_password("New passphrase: ").map_err(failed)?;
-    let second = rpassword::prompt_password("Once more: ").map_err(failed)?;
+    let second = rpassword::prompt_password("Confirm passphrase: ").map_err(failed)?;
     if first != second {
-        return Err(fail("the two passphrases differ: try again"));
+        return Err(fail("the passphrases do not match: try again"));
     }
     checked(first)
 }
@@ -83,7 +83,7 @@ fn without_mark(mut line: String) -> (String, Option<String>) {
 }
 
 fn first_line(mut reader: impl io::BufRead) -> io::Result<String> {
-    let no_text = || io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8 text");
+    let no_text = || io::Error::new(io::ErrorKind::InvalidData, "not valid UTF-8");
     let mut bytes = Vec::with_capacity(LINE_BYTES_MAX as usize);
     if matches!(reader.fill_buf()?, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
         // A byte of a letter can look like the end of the line.
@@ -99,8 +99,7 @@ fn first_line(mut reader: impl io::BufRead) -> io::Result<String> {
 }
 
 fn checked(text: String) -> Result<Passphrase, Failure> {
-    Passphrase::new(text)
-        .ok_or_else(|| fail("the passphrase is empty and would protect nothing: give another one"))
+    Passphrase::new(text).ok_or_else(|| fail("the passphrase must not be empty: enter another one"))
 }
 
 fn fail(line: impl AsRef<str>) -> Failure {

@@ -20,7 +20,7 @@ pub(crate) fn stop_signal() -> Result<impl Future<Output = ()>, Failure> {
 }
 
 fn unheard(error: &io::Error) -> Failure {
-    Failure::world(format!("signals cannot be heard ({error})"))
+    Failure::world(format!("cannot install signal handlers ({error})"))
 }
 
 /// Tells the terminal something that is not shown. One that is gone needs no telling.

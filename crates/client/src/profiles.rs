@@ -34,13 +34,13 @@ pub struct Known {
 #[non_exhaustive]
 pub enum FolderError {
     /// The path cannot be one.
-    #[error("no path ({0})")]
+    #[error("invalid path ({0})")]
     Path(io::Error),
     /// The system does not say where the user's own files are.
-    #[error("no home folder is known")]
+    #[error("cannot determine the home folder")]
     NoHome,
     /// It is neither a name nor a path.
-    #[error("this is no name; write a path with a slash in it")]
+    #[error("not a valid profile name; to give a path, include a slash")]
     Name,
 }
 
@@ -49,7 +49,7 @@ pub enum FolderError {
 #[non_exhaustive]
 pub enum CreateProfileError {
     /// Keys have dates.
-    #[error("the clock of this machine says a time before 1970: set it right")]
+    #[error("the system clock is set to before 1970: correct it")]
     Clock,
     /// Something about the folder or the name.
     #[error(transparent)]

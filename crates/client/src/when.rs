@@ -18,7 +18,7 @@ pub fn time(unix_ms: u64) -> String {
 pub fn written_and_came(written: u64, came: u64) -> String {
     let day = |at| show(at, "%Y-%m-%d");
     let format = if day(written) == day(came) { "%H:%M" } else { "%Y-%m-%d %H:%M" };
-    format!("written {}, came {}", show(written, format), show(came, format))
+    format!("sent {}, received {}", show(written, format), show(came, format))
 }
 
 /// A span of time in words.
@@ -55,8 +55,8 @@ mod tests {
     fn both_times_have_their_days_where_these_differ() {
         let written = 1_790_000_000_000;
         let day = written_and_came(written, written + 86_400_000);
-        assert_eq!(day.len(), "written 2026-09-21 14:13, came 2026-09-22 14:13".len(), "{day}");
-        assert_eq!(written_and_came(written, written).len(), "written 14:13, came 14:13".len());
+        assert_eq!(day.len(), "sent 2026-09-21 14:13, received 2026-09-22 14:13".len(), "{day}");
+        assert_eq!(written_and_came(written, written).len(), "sent 14:13, received 14:13".len());
         assert_eq!(written_and_came(u64::MAX, u64::MAX), "written ?, came ?");
     }
 

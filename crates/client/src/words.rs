@@ -222,31 +222,33 @@ pub const fn visible_to(visible: Visible) -> &'static str {
 pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
     let words = match state {
         RelayState::Up => "is up",
-        RelayState::Connecting => "is being connected with",
+        RelayState::Connecting => "is connecting",
         RelayState::Unreachable if reason == Some(Unreached::NotDialled) => {
-            "is reached through Tor only, which is used with Safety on, or for relays of your own"
+            "is reachable only through Tor, which is used only with Safety on or for your own \
+             relays"
         }
         RelayState::Unreachable => {
             let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
             let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
-            return format!("is not reached{reason}: see whether it runs and its address is right");
+            return format!(
+                "is unreachable{reason}: check that it is running and that its address is correct"
+            );
         }
         RelayState::OtherKey => {
-            "has another key than the one in settings.toml: ask who runs it; if the key is new, \
-             put the new one there"
+            "has a different key from the one in settings.toml: ask its operator, and update the \
+             key there if it has changed"
         }
         RelayState::NotARelay => {
-            "is no relay of this version, or not by this name: check its address, and for updates"
+            "is not a compatible relay, or does not serve this host name: check its address, and \
+             check for updates"
         }
         RelayState::Full => {
-            "takes no more people: nobody can leave anything there for you; use another relay, or \
-             ask who runs it"
+            "is not accepting new users, so it cannot store messages for you: use another relay, \
+             or ask its operator"
         }
-        RelayState::NoTor => {
-            "is reached through Tor, and there is no Tor that works: nothing was sent"
-        }
+        RelayState::NoTor => "needs Tor, which is not working: nothing was sent",
         RelayState::Safety | RelayState::NotPrivate => not_private(reason),
-        _ => "is in a state that this version cannot name",
+        _ => "is in a state that this version does not recognise",
     };
     words.to_owned()
 }
@@ -256,58 +258,58 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
 const fn not_private(reason: Option<Unreached>) -> &'static str {
     match reason {
         Some(Unreached::Clock) => {
-            "has a certificate that does not hold by this machine's clock, which is wrong: set the \
-             clock right"
+            "has a certificate that appears invalid because the system clock is wrong: correct the \
+             clock"
         }
         Some(Unreached::Expired) => {
-            "has a certificate that has run out: see whether this machine's clock is right; if it \
-             is, ask who runs the relay to renew the certificate"
+            "has an expired certificate: check the system clock; if it is correct, ask the \
+             operator to renew the certificate"
         }
         Some(Unreached::NotYetValid) => {
-            "has a certificate that does not hold yet: ask who runs the relay to see whether its \
-             clock is right"
+            "has a certificate that is not valid yet: ask the operator to check the relay's clock"
         }
         Some(Unreached::OtherName) => {
-            "has a certificate for another name: write its address exactly as who runs it gave it"
+            "has a certificate for a different host name: enter its address exactly as the \
+             operator gave it"
         }
         Some(Unreached::UnknownIssuer) => {
-            "has a certificate that no authority stands for which this machine trusts: ask who \
-             runs the relay for one that others trust too, or for its onion address"
+            "has a certificate from an authority that this computer does not trust: ask the \
+             operator for a publicly trusted certificate or an onion address"
         }
         Some(Unreached::NoTls) => {
-            "answers without TLS, so that others could listen: see whether the port is right, and \
-             ask who runs the relay for a certificate or an onion address"
+            "does not use TLS, so the connection could be intercepted: check the port, and ask the \
+             operator for a certificate or an onion address"
         }
         Some(Unreached::OtherTls) => {
-            "does not speak TLS 1.3 with HTTP/2 in it: ask who runs the relay to let its front end \
-             do so"
+            "does not support HTTP/2 over TLS 1.3: ask the operator to enable it in the relay's \
+             front end"
         }
         Some(Unreached::InTheClear) => {
-            "is named with http://, so that others could listen: write https:// if it has a \
-             certificate, or ask who runs it for an onion address"
+            "has an http:// address, so the connection could be intercepted: use https:// if it \
+             has a certificate, or ask its operator for an onion address"
         }
         Some(Unreached::NoAuthorities) => {
-            "cannot be told from others, since this machine trusts no certificate authority: \
-             install its certificates, often the package ca-certificates"
+            "cannot be verified because this computer trusts no certificate authority: install the \
+             CA certificates, usually the ca-certificates package"
         }
-        _ => "has no TLS certificate that is good for it: nothing was sent; ask who runs the relay",
+        _ => "has no valid TLS certificate: nothing was sent; ask the operator",
     }
 }
 
 /// Said when a contact got messages again that they had confirmed.
 pub fn sent_again(name: &str, count: u64) -> String {
     format!(
-        "{name} has asked again for {count} messages that had come, and got them: a new or \
-         restored device does that; if {name} has none, somebody else may have their key: ask \
-         them on another way"
+        "{name} requested {count} already delivered messages again, and they were resent: this is \
+         normal for a new or restored device; if {name} has neither, their key may be stolen, so \
+         ask them through another channel"
     )
 }
 
 /// Said when a contact writes more than is stored in a day.
 pub fn too_much(name: &str) -> String {
     format!(
-        "{name} writes so much that the rest has to wait, or it would fill this disk; blocking \
-         {name} ends it"
+        "{name} is sending so much that the rest is delayed to keep your disk from filling up; \
+         block {name} to stop it"
     )
 }
 
@@ -315,12 +317,12 @@ pub fn too_much(name: &str) -> String {
 pub const fn elsewhere(how: Elsewhere) -> &'static str {
     match how {
         Elsewhere::Card => {
-            "others know a newer state of this profile than there is here: it was in use in \
-             another place, or an older copy was put back; go on in one place alone"
+            "others have seen a newer state of this profile: it was used elsewhere, or restored \
+             from an older copy; use it in one place only"
         }
         _ => {
-            "this profile is in use in another place, too, on another computer or in a copy of \
-             its folder, and each message reaches only one of the two: end torTalk there, or here"
+            "this profile is also in use on another computer or from a copy of its folder, and \
+             each message reaches only one of the two: stop one of them"
         }
     }
 }
@@ -328,11 +330,11 @@ pub const fn elsewhere(how: Elsewhere) -> &'static str {
 /// Why a relay is not reached; empty where there is nothing to say.
 pub const fn unreached(reason: Unreached) -> &'static str {
     match reason {
-        Unreached::Refused => "nothing listens there",
-        Unreached::TimedOut => "no answer",
-        Unreached::NoRoute => "there is no way to it",
-        Unreached::NoAddress => "its name is not known",
-        Unreached::NoTor => "there is no Tor that works",
+        Unreached::Refused => "connection refused",
+        Unreached::TimedOut => "timed out",
+        Unreached::NoRoute => "no route to host",
+        Unreached::NoAddress => "host name not found",
+        Unreached::NoTor => "Tor is not working",
         _ => "",
     }
 }
@@ -344,12 +346,12 @@ mod tests {
     #[test]
     fn a_reason_is_given_where_there_is_one() {
         let down = |reason| relay(RelayState::Unreachable, reason);
-        let rest = ": see whether it runs and its address is right";
-        assert_eq!(down(None), format!("is not reached{rest}"));
-        assert_eq!(down(Some(Unreached::Other)), format!("is not reached{rest}"));
-        assert_eq!(down(Some(Unreached::TimedOut)), format!("is not reached (no answer){rest}"));
+        let rest = ": check that it is running and that its address is correct";
+        assert_eq!(down(None), format!("is unreachable{rest}"));
+        assert_eq!(down(Some(Unreached::Other)), format!("is unreachable{rest}"));
+        assert_eq!(down(Some(Unreached::TimedOut)), format!("is unreachable (timed out){rest}"));
         // Nobody has looked whether it runs.
-        assert!(!down(Some(Unreached::NotDialled)).contains("see whether it runs"));
+        assert!(!down(Some(Unreached::NotDialled)).contains("check that it is running"));
     }
 
     #[test]

@@ -77,7 +77,7 @@ async fn the_doctor_examines_a_node_of_its_own_process() {
     assert_eq!(doctor::first_wrong(&found), None, "{found:#?}");
     let of = |check| found.iter().find(|finding: &&Finding| finding.check == check);
     let node = of(Check::Node).expect("it was looked at");
-    assert_eq!(node.line, format!("runs as process {}", std::process::id()));
+    assert_eq!(node.line, format!("running as process {}", std::process::id()));
     assert_eq!(of(Check::Messages).map(|finding| finding.verdict), Some(Verdict::Good));
     // What is wrong stands first, causes before what follows from them.
     fs::write(dir.join("settings.toml"), "[network]\ninterfaces = [\"none0\"]\nmdns = false\n")

@@ -175,7 +175,7 @@ fn without_quotes(text: &str, at: usize) -> Option<String> {
     let lower = plain.to_lowercase();
     Some(match lower.as_str() {
         "true" | "false" => format!("write `{lower}`, not `{}`", shown(word)),
-        _ => format!("text stands in straight quotes: write \"{}\"", shown(plain)),
+        _ => format!("strings need straight quotes: write \"{}\"", shown(plain)),
     })
 }
 

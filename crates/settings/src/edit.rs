@@ -117,7 +117,8 @@ pub enum SetError {
     Settings(#[from] SettingsError),
     /// The section is written in a way that cannot be changed in one place.
     #[error(
-        "settings.toml: [{section}] is written in a form that cannot be edited: set `{key}` by hand"
+        "settings.toml: [{section}] uses a syntax that cannot be edited automatically: set `{key}` \
+         by hand"
     )]
     Form {
         /// The section.
@@ -126,13 +127,13 @@ pub enum SetError {
         key: String,
     },
     /// None of the relays in the file is there.
-    #[error("settings.toml: there is no relay {url}: write it as it stands there")]
+    #[error("settings.toml: no relay {url} is configured: give the URL as it appears in the file")]
     NoSuchRelay {
         /// What was looked for, cut short.
         url: String,
     },
     /// The file could not be written.
-    #[error("{}: cannot be written ({reason})", path.display())]
+    #[error("{}: cannot write the file ({reason})", path.display())]
     Unwritable {
         /// The file.
         path: PathBuf,

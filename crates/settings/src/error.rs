@@ -37,7 +37,7 @@ pub enum SettingsError {
         name: String,
     },
     /// A key before the first section.
-    #[error("settings.toml line {line}: `{key}` stands outside of a section{hint}")]
+    #[error("settings.toml line {line}: `{key}` is outside any section{hint}")]
     OutsideOfSection {
         /// The line, counted from 1.
         line: usize,
@@ -78,36 +78,36 @@ pub enum SettingsError {
     },
     /// The relays are something else than a list of sections.
     #[error(
-        "settings.toml line {line}: relays are a list: write [[relays]] on a line of its own above \
-         each"
+        "settings.toml line {line}: relays must be a list: write [[relays]] on its own line above \
+         each relay"
     )]
     RelaysNotAList {
         /// The line, counted from 1.
         line: usize,
     },
     /// A relay that is nowhere.
-    #[error("settings.toml line {line}: `url` is missing in [[relays]]; say where the relay is")]
+    #[error("settings.toml line {line}: `url` is missing in [[relays]]; add the relay's address")]
     RelayWithoutUrl {
         /// The line of the relay, counted from 1.
         line: usize,
     },
     /// A relay without TLS that is not on this machine.
     #[error(
-        "settings.toml line {line}: `url` in [[relays]] is without TLS: write https://, or add \
-         `insecure = true` if others may listen"
+        "settings.toml line {line}: `url` in [[relays]] does not use TLS: use https://, or add \
+         `insecure = true` to allow an unencrypted connection"
     )]
     RelayInTheClear {
         /// The line of the relay, counted from 1.
         line: usize,
     },
     /// The same host and port as a relay above it.
-    #[error("settings.toml line {line}: this relay stands above already; leave one of them out")]
+    #[error("settings.toml line {line}: duplicate relay; remove one of the entries")]
     RelayTwice {
         /// The line of the relay, counted from 1.
         line: usize,
     },
     /// More relays than a card can name.
-    #[error("settings.toml line {line}: more than {max} relays; leave some out")]
+    #[error("settings.toml line {line}: more than {max} relays; remove some")]
     TooManyRelays {
         /// The line of the first that is too many, counted from 1.
         line: usize,
@@ -127,13 +127,13 @@ pub enum SettingsError {
         max: u64,
     },
     /// The file does not exist.
-    #[error("{}: no such file; an empty one stands for all defaults", path.display())]
+    #[error("{}: no such file; create an empty one to use the defaults", path.display())]
     Missing {
         /// The file.
         path: PathBuf,
     },
     /// The file could not be read.
-    #[error("{}: cannot be read ({reason})", path.display())]
+    #[error("{}: cannot read the file ({reason})", path.display())]
     Unreadable {
         /// The file.
         path: PathBuf,

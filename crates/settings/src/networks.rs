@@ -41,7 +41,7 @@ pub struct TrustedNetwork {
 
 /// The text names no network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not an interface and the address of its router, such as wlan0 00:11:22:33:44:55")]
+#[error("expected an interface and its router's MAC address, such as wlan0 00:11:22:33:44:55")]
 pub struct TrustedNetworkError;
 
 impl FromStr for TrustedNetwork {

@@ -65,7 +65,7 @@ pub struct RelayUrl {
 
 /// The text is no address of a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not an address such as https://relay.example:8443")]
+#[error("expected an address such as https://relay.example:8443")]
 pub struct RelayUrlError;
 
 impl RelayUrl {
@@ -129,7 +129,7 @@ impl Settings {
 
     pub(crate) fn read_relays(&mut self, file: &mut Document<'_>) {
         const URL: &str = "an address such as \"https://relay.example:8443\"";
-        const KEY: &str = "the 64 hexadecimal digits that the relay shows as its key";
+        const KEY: &str = "the relay's key of 64 hexadecimal digits";
         const FLAG: &str = "true or false";
         const ONION: &str = "an onion service and its port, such as \"….onion:80\"";
         let count = file.entries(LIST);

@@ -218,7 +218,8 @@ impl Settings {
     }
 
     fn read_places(&mut self, file: &mut Document<'_>) {
-        const PATH: &str = "a path, absolute or from the profile folder on (`~` is not expanded)";
+        const PATH: &str =
+            "an absolute path or one relative to the profile folder (`~` is not expanded)";
         let mut place = |section: &'static str| file.read(section, "path", PATH, |v| text(v, path));
         if let Some(path) = place("identity") {
             self.identity.path = path;
@@ -261,8 +262,8 @@ impl Settings {
         if let Some(on) = file.read(SECTION, "carry", FLAG, flag) {
             network.carry = on;
         }
-        const TRUSTED: &str =
-            "a list of interfaces with their router such as [\"wlan0 00:11:22:33:44:55\"]";
+        const TRUSTED: &str = "a list of interfaces with their router's MAC address, such as \
+                               [\"wlan0 00:11:22:33:44:55\"]";
         if let Some(networks) = file
             .read(SECTION, "trusted", TRUSTED, |v| or_none(v, |v| list(v, TRUSTED_MAX, trusted)))
         {
@@ -287,7 +288,7 @@ impl Settings {
         const CONTROL: &str = "an address such as \"127.0.0.1:9051\" or \"unix:/run/tor/control\"";
         self.tor.control =
             file.read(SECTION, "control", CONTROL, |v| optional(v, tor_port)).flatten();
-        const LISTEN: &str = "an address of this machine such as \"10.152.152.11:45455\"";
+        const LISTEN: &str = "an address of this computer such as \"10.152.152.11:45455\"";
         self.tor.listen = file.read(SECTION, "listen", LISTEN, |v| optional(v, peer)).flatten();
         const BRIDGES: &str =
             "a list of lines such as [\"obfs4 192.0.2.7:443 FINGERPRINT cert=…\"]";

@@ -29,7 +29,7 @@ pub struct HostPort {
 
 /// The text is no host and port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a host and a port, such as 192.168.1.7:45454 or [fe80::1]:45454")]
+#[error("expected a host and a port, such as 192.168.1.7:45454 or [fe80::1]:45454")]
 pub struct HostPortError;
 
 impl FromStr for HostPort {

@@ -102,7 +102,9 @@ impl<'c> Link<'c> {
             match node.events.next().await {
                 Some(line) if line.event != NodeEvent::Stopped => return Ok(News::Event(line)),
                 _ if node.session.is_running() => self.node = None,
-                _ => return Err(Failure::world("torTalk has ended: start it with `tortalk run`")),
+                _ => {
+                    return Err(Failure::world("torTalk has stopped: start it with `tortalk run`"));
+                }
             }
         }
         let context = self.context;
@@ -158,7 +160,10 @@ impl<'c> Link<'c> {
 async fn wait_for_others(session: &Session) -> Result<(), Failure> {
     let stop = stop_signal()?;
     tokio::pin!(stop);
-    warn("another window uses this torTalk, which goes on until that is closed; Ctrl-C ends it");
+    warn(
+        "another client is using this torTalk process, which keeps running until that client \
+         closes; press Ctrl-C to stop it now",
+    );
     while session.listeners() > 0 {
         tokio::select! {
             () = tokio::time::sleep(LOOK_SOMETIMES) => {}

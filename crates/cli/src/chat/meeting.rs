@@ -35,13 +35,13 @@ impl Chat<'_, '_> {
     /// Says whether the other one is there, or what it takes before they read anything.
     pub(super) fn say_how_they_are(&mut self) -> Result<(), Failure> {
         let name = text::one_line(&self.contact.name);
-        let here = if self.contact.linked { "is here" } else { "is not here" };
-        self.paper.notice(&format!("{name} {here}. /help says what can be done."))?;
+        let here = if self.contact.linked { "is online" } else { "is offline" };
+        self.paper.notice(&format!("{name} {here}. Type /help for help."))?;
         if self.contact.has_card || self.contact.standing != "accepted" {
             return Ok(());
         }
         let line =
-            format!("{name} has not accepted you yet. What you write leaves when they have.");
+            format!("{name} has not accepted you yet. Your messages will be sent once they do.");
         self.paper.notice(&line)
     }
 

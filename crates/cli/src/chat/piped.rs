@@ -69,7 +69,8 @@ impl Chat<'_, '_> {
                     }
                     Ok(None) => return Ok(Ended::Here),
                     Err(error) => {
-                        let line = format!("standard input cannot be read ({error}): give text");
+                        let line = format!("cannot read standard input ({error}): provide text \
+                                            input");
                         Err((self.lines.read + 1, Failure::new(Exit::Data, line)))
                     }
                 },
@@ -92,7 +93,8 @@ impl Chat<'_, '_> {
 
     /// Sends a line; `true` where it says that it is the last.
     async fn line(&mut self, line: Line) -> Result<bool, Failure> {
-        let no_text = || Failure::new(Exit::Data, "this is not UTF-8 text: save it as UTF-8");
+        let no_text =
+            || Failure::new(Exit::Data, "the input is not valid UTF-8: convert it to UTF-8");
         let text = match line {
             Line::TooLong(bytes) => Err(Failure::new(Exit::Data, too_long(bytes))),
             // Its other lines would be text, with a NUL behind each letter.
@@ -184,14 +186,15 @@ fn unsent_from(line: u64, failure: Failure) -> Failure {
     if failure.line.is_empty() {
         return failure;
     }
-    Failure { line: format!("{}; nothing from line {line} on was sent", failure.line), ..failure }
+    Failure {
+        line: format!("{}; nothing was sent from line {line} onwards", failure.line),
+        ..failure
+    }
 }
 
 /// The node's own words for a text that it never gets.
 pub(super) fn too_long(bytes: usize) -> String {
-    format!(
-        "the text has {bytes} bytes; at most {TEXT_BYTES_MAX} fit in a message: send it in parts"
-    )
+    format!("the message is too long ({bytes} bytes, limit {TEXT_BYTES_MAX}): send it in parts")
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use super::link::Trouble;
 use crate::exit::Failure;
 
 /// In front of what is typed while Tor does not work.
-const MARK: &str = "[nothing leaves] ";
+const MARK: &str = "[waiting for Tor] ";
 
 impl Chat<'_, '_> {
     /// Asks how it stands; an older node cannot say.

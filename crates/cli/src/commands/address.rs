@@ -49,7 +49,7 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
     if args.qr {
         // Capitals and digits alone need a third less room.
         let lines = qr::lines(&text.to_ascii_uppercase()).ok_or_else(|| {
-            Failure::new(Exit::Data, "the address does not fit into a QR code: copy the text")
+            Failure::new(Exit::Data, "the invite is too long for a QR code: copy it as text")
         })?;
         for line in lines {
             // White on black, whatever the terminal's own colours are.
@@ -77,9 +77,9 @@ impl Own {
     pub(super) fn warn(&self) {
         for RelayLine { url, state, reason, .. } in &self.missing {
             let means = if self.address.relays.is_empty() {
-                "until then this address leads to you on the same network only"
+                "until then this invite works only on the local network"
             } else {
-                "until then this address does not name it"
+                "until then this invite does not include that relay"
             };
             warn(&format!("relay {url} {}; {means}", words::relay(*state, *reason)));
         }
@@ -90,8 +90,8 @@ impl Own {
         if !self.address.relays.is_empty() || !self.missing.is_empty() {
             return Ok(());
         }
-        let line = "It leads to you on the same network. From elsewhere it takes a relay: \
-                    `tortalk relays --help`";
+        let line = "This invite works only on the local network. To be reachable from elsewhere, \
+                    add a relay: `tortalk relays --help`";
         out.line(&out.paint(Style::Faint, line))
     }
 }

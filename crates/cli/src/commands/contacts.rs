@@ -37,9 +37,9 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     let removes = matches!(request, Request::Remove { .. });
     let said = match &request {
         Request::Import { .. } => "is a contact",
-        Request::Rename { .. } => "is the name from now on",
+        Request::Rename { .. } => "is now this contact's name",
         Request::Block { .. } => "is blocked",
-        _ => "is not blocked any more",
+        _ => "is no longer blocked",
     };
     let answer = context.ask(request).await?;
     let out = context.out;
@@ -47,13 +47,11 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         Response::Contact { contact } => contact,
         Response::Done {} if out.is_json() => return out.object(&json!({})),
         Response::Done {} if removes => {
-            return out.line(
-                "They are no contact any more, and what they know of how to reach you does not \
-                 work any more",
-            );
+            return out
+                .line("Contact removed. The details they had for reaching you no longer work.");
         }
         // Somebody who was no contact is none again.
-        Response::Done {} => return out.line("They are not blocked any more"),
+        Response::Done {} => return out.line("Unblocked"),
         _ => return Err(Failure::strange_answer()),
     };
     if out.is_json() {
@@ -75,17 +73,21 @@ async fn ask(context: &Context, add: &Add) -> Result<(), Failure> {
     out.line(&format!("{} is a contact", out.paint(Style::Strong, &name)))?;
     other_name(out, &contact)?;
     let line = match asked {
-        _ if contact.has_card => format!("{name} has accepted you too: `tortalk chat`"),
-        Asked::Done => "They have to accept you too, and have been asked.".to_owned(),
+        _ if contact.has_card => {
+            format!("{name} has accepted you too. Start a chat with `tortalk chat`.")
+        }
+        Asked::Done => "Contact request sent. They still need to accept it.".to_owned(),
         Asked::AtRelay => {
-            "They have to accept you too; the question waits for them at their relay.".to_owned()
+            "The contact request is stored at their relay. They still need to accept it.".to_owned()
         }
         Asked::Soon => {
-            "They have to accept you too; they are asked as soon as they can be reached.".to_owned()
+            "The contact request will be sent as soon as they are reachable. They still need to \
+             accept it."
+                .to_owned()
         }
         Asked::Later => {
-            "They have to accept you too; they are asked once torTalk runs: `tortalk run`, or \
-             `tortalk chat`"
+            "The contact request will be sent when you start `tortalk run` or `tortalk chat`. They \
+             still need to accept it."
                 .to_owned()
         }
     };
@@ -101,7 +103,7 @@ pub(super) fn other_name(out: Output, contact: &ContactLine) -> Result<(), Failu
 /// Why somebody is not called as was wanted.
 pub(super) fn name_taken(wanted: &str, name: &str) -> String {
     let (wanted, name) = (text::one_line(wanted), text::one_line(name));
-    format!("Another contact is called {wanted}, so this one is {name}")
+    format!("Another contact is already named {wanted}, so this one is named {name}")
 }
 
 async fn list(context: &Context) -> Result<(), Failure> {
@@ -113,7 +115,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
         return contacts.iter().try_for_each(|contact| out.object(contact));
     }
     if contacts.is_empty() {
-        return out.line("No contacts yet: `tortalk contacts add mesh:… --name Bob`");
+        return out.line("No contacts yet. Add one with `tortalk contacts add mesh:… --name Bob`.");
     }
     let names: Vec<String> = contacts.iter().map(|contact| text::one_line(&contact.name)).collect();
     let widest = names.iter().filter_map(|name| text::columns(name)).max().unwrap_or(0);
@@ -125,7 +127,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
         return Ok(());
     }
     let line = format!(
-        "More than one is called {}: write the digits behind the name, or rename one of them",
+        "Several contacts are named {}: use the digits shown after the name, or rename one of them",
         twins.join(", ")
     );
     out.line(&out.paint(Style::Waiting, &line))
@@ -150,13 +152,13 @@ fn contact_line(out: Output, contact: &ContactLine, name: &str, widest: usize) -
         notes.push(out.paint(Style::Waiting, "has not accepted you yet"));
     }
     if contact.linked {
-        notes.push(out.paint(Style::Good, "here"));
+        notes.push(out.paint(Style::Good, "online"));
     }
     if contact.verified {
         notes.push(out.paint(Style::Good, "verified"));
     }
     if contact.identity_before.is_some() {
-        notes.push(out.paint(Style::Waiting, "has a new key: compare the safety number"));
+        notes.push(out.paint(Style::Waiting, "key changed: verify the safety number"));
     }
     if contact.unread > 0 {
         notes.push(format!("{} unread", contact.unread));
@@ -196,16 +198,19 @@ async fn export_card(context: &Context, file: Option<&Path>) -> Result<(), Failu
         .open(file)
         .and_then(|mut file| file.write_all(lines.as_bytes()));
     written.map_err(|error| match error.kind() {
-        io::ErrorKind::AlreadyExists => {
-            Failure::new(Exit::Data, format!("{path}: there is such a file: choose another name"))
-        }
-        _ => Failure::world(format!("{path}: cannot be written ({error}): choose another place")),
+        io::ErrorKind::AlreadyExists => Failure::new(
+            Exit::Data,
+            format!("{path}: the file already exists: choose another name"),
+        ),
+        _ => Failure::world(format!(
+            "{path}: cannot write the file ({error}): choose another location"
+        )),
     })?;
     if out.is_json() {
         return out.object(&json!({ "file": path.to_string() }));
     }
     out.line(&format!(
-        "Your contact card is in {path}: only those whom you want as contacts need it"
+        "Saved your contact card to {path}. Share it only with people you want as contacts."
     ))
 }
 
@@ -223,7 +228,7 @@ async fn verify(context: &Context, who: String, yes: bool, undo: bool) -> Result
             let same = if yes || undo {
                 Some(yes)
             } else {
-                yes_or_no(out, "Is it the same on both sides?")?
+                yes_or_no(out, "Does your contact see the same number?")?
             };
             let verified = match same {
                 Some(yes) => {
@@ -245,12 +250,13 @@ async fn verify(context: &Context, who: String, yes: bool, undo: bool) -> Result
                 }));
             }
             out.line(match (same, verified) {
-            (_, true) => "You have compared it: it is the same on both sides.",
-            (Some(_), false) => "It is noted that the numbers were not found the same.",
-            (None, false) => {
-                "Compare it with them, then `tortalk contacts verify WHO --yes` if it is the same."
-            }
-        })
+                (_, true) => "Verified: you have confirmed that the numbers match.",
+                (Some(_), false) => "Marked as not verified.",
+                (None, false) => {
+                    "Compare this number with your contact. If it matches, run `tortalk contacts \
+                     verify WHO --yes`."
+                }
+            })
         })
         .await
 }

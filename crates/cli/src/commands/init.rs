@@ -32,12 +32,12 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
     let out = context.out;
     let dir = context.dir.display().to_string();
     if !out.is_json() {
-        out.line(&format!("Your profile is in {dir}"))?;
+        out.line(&format!("Created your profile in {dir}"))?;
         if passphrase.is_none() {
             out.line(&out.paint(
                 Style::Faint,
-                "It has no passphrase: whoever can read the folder is you; \
-                 `tortalk passphrase set`",
+                "It has no passphrase, so anyone who can read the folder can act as you. Set one \
+                 with `tortalk passphrase set`.",
             ))?;
         }
         // Before anything else can fail: it is shown once.
@@ -63,12 +63,13 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
             "recovery_code": *code.to_text(),
         }));
     }
-    out.line("This is your address; give it to those who are to reach you:")?;
+    out.line("This is your invite. Share it with people who want to reach you:")?;
     out.line(&out.paint(Style::Strong, &address.address))?;
     own.say_how_far(out)?;
     if args.lost.is_some() {
         out.line(recovery::RECOGNISED)?;
     }
-    let next = "To talk: `tortalk chat` and somebody's address. To be found here: `tortalk run`";
+    let next =
+        "To chat, run `tortalk chat` with someone's invite. To stay online, run `tortalk run`.";
     out.line(&out.paint(Style::Faint, next))
 }

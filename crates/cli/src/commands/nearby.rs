@@ -24,9 +24,9 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
         return people.iter().try_for_each(|person| out.object(person));
     }
     if people.is_empty() {
-        out.line("Nobody is nearby")?;
-        let line = "People are seen while their torTalk runs, on the same network; `tortalk \
-                    doctor` looks for what keeps them away";
+        out.line("No one is nearby")?;
+        let line = "People appear here while they run torTalk on the same network. If someone is \
+                    missing, run `tortalk doctor`.";
         return out.line(&out.paint(Style::Faint, line));
     }
     people.iter().try_for_each(|person| out.line(&person_line(out, person)))?;
@@ -34,8 +34,9 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
         return Ok(());
     };
     let number = text::digits(&stranger.identity);
-    let line =
-        format!("`tortalk add {number}` asks to be a contact, `tortalk chat {number}` talks");
+    let line = format!(
+        "Send a contact request with `tortalk add {number}`, or chat with `tortalk chat {number}`"
+    );
     out.line(&out.paint(Style::Faint, &line))
 }
 
@@ -48,10 +49,10 @@ fn person_line(out: Output, person: &NearbyLine) -> String {
         }
         (None, own_name) => {
             let calls = match own_name {
-                Some(name) => format!("stranger, calls themselves “{}”", text::one_line(name)),
+                Some(name) => format!("stranger, using the name “{}”", text::one_line(name)),
                 None => "stranger".to_owned(),
             };
-            let wants = if person.wants_contact { ", has you as a contact" } else { "" };
+            let wants = if person.wants_contact { ", has added you as a contact" } else { "" };
             format!("{identity}  {}", out.paint(Style::Waiting, &format!("{calls}{wants}")))
         }
     }

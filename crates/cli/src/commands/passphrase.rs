@@ -12,7 +12,7 @@ use crate::{passphrase, progress};
 pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result<(), Failure> {
     // Said before anybody is asked for a passphrase.
     if Client::connect(&context.dir).await.is_ok() {
-        let line = "torTalk runs on this profile: end it, then change the passphrase";
+        let line = "torTalk is running on this profile: stop it, then change the passphrase";
         return Err(Failure::new(Exit::Profile, line));
     }
     let mut had_one = false;
@@ -38,9 +38,12 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
         return out.object(&json!({ "passphrase": new.is_some() }));
     }
     out.line(match (had_one, &new) {
-        (false, Some(_)) => "The profile has a passphrase from now on",
-        (true, Some(_)) => "The passphrase is changed",
-        (_, None) => "The profile has no passphrase: only the rights of the folder protect it",
+        (false, Some(_)) => "Passphrase set",
+        (true, Some(_)) => "Passphrase changed",
+        (_, None) => "The profile has no passphrase. Only the folder's permissions protect it.",
     })?;
-    out.line("Existing backups are unchanged and open as before: make a new one, then delete them.")
+    out.line(
+        "Existing backups are unchanged and still open as before: make a new backup, then delete \
+         the old ones.",
+    )
 }

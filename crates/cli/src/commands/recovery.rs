@@ -17,15 +17,15 @@ use crate::output::{Output, Style};
 use crate::progress;
 
 /// What is left to do after a device was lost.
-pub(crate) const RECOGNISED: &str =
-    "Add your contacts by their addresses, or meet them: their torTalk recognises you.";
+pub(crate) const RECOGNISED: &str = "Add your contacts with their invites, or meet them on a \
+                                     network. Their torTalk will recognise you.";
 /// More than any code with spaces in it.
 const LINE_BYTES_MAX: u64 = 4096;
 
 pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Result<(), Failure> {
     // Said before anybody types a code.
     if Client::connect(&context.dir).await.is_ok() {
-        let line = "torTalk runs on this profile: end it, then try again";
+        let line = "torTalk is running on this profile: stop it, then try again";
         return Err(Failure::new(Exit::Profile, line));
     }
     let out = context.out;
@@ -35,18 +35,19 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
             out.object(&json!({ "recovery": profile.has_recovery() }))
         }
         Recovery::Status if profile.has_recovery() => {
-            out.line("There is a recovery code for this profile.")?;
-            out.line("Whether your sheet is the right one: `tortalk recovery check`")
+            out.line("This profile has a recovery code.")?;
+            out.line("To check that your recovery sheet matches, run `tortalk recovery check`.")
         }
         Recovery::Status => out.line(
-            "There is no recovery code for this profile: if its key is lost or stolen, you have to \
-             tell each contact yourself. Make one with `tortalk recovery new`",
+            "This profile has no recovery code. If its key is lost or stolen, you will have to \
+             tell each contact yourself. Create a code with `tortalk recovery new`.",
         ),
         Recovery::New { replace } => {
             if profile.has_recovery() && !replace {
-                let line = "there is a recovery code for this profile, and contacts who have seen \
-                            it believe no other: keep its sheet. If that is gone, `tortalk \
-                            recovery new --replace` makes one for those who become contacts later";
+                let line = "this profile already has a recovery code, and contacts who know of it \
+                            accept no other: keep its recovery sheet. If the sheet is lost, \
+                            `tortalk recovery new --replace` creates a code that only future \
+                            contacts accept";
                 return Err(Failure::new(Exit::Profile, line));
             }
             let code = profile.make_recovery(&mut OsEntropy)?;
@@ -54,7 +55,7 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 return out.object(&json!({ "recovery_code": *code.to_text() }));
             }
             sheet(out, &code, &profile.bare_address())?;
-            out.line("Your contacts' torTalk learns of it when yours runs the next time.")
+            out.line("Your contacts will be updated the next time torTalk runs.")
         }
         Recovery::Check => {
             let is_right = profile.is_own_code(&ask()?);
@@ -62,9 +63,10 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 return out.object(&json!({ "right": is_right }));
             }
             if is_right {
-                return out.line("This is the recovery code of this profile.");
+                return out.line("The recovery code matches this profile.");
             }
-            let line = "this is another profile's recovery code: look for the right sheet";
+            let line = "this recovery code belongs to another profile: check that you have the \
+                        right recovery sheet";
             Err(Failure::new(Exit::Data, line))
         }
         Recovery::Lost { address } => {
@@ -90,9 +92,11 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         return Err(RecoveryError::None.into());
     }
     if io::stdin().is_terminal() && !out.is_json() {
-        out.line("You will have another key. Your contacts and messages stay, your contacts are")?;
-        out.line("told, and whoever has the old key is refused. Nothing changes before you have")?;
-        out.line("typed the recovery code of your sheet; Ctrl-C ends this.")?;
+        out.line("This replaces your key. You keep your contacts and messages. Your contacts are")?;
+        out.line(
+            "notified and will reject anyone who uses the old key. Nothing changes until you",
+        )?;
+        out.line("enter the code from your recovery sheet. Press Ctrl-C to cancel.")?;
     }
     let next = profile.next_person(&ask()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
@@ -104,7 +108,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         }))?;
     } else {
         out.line("")?;
-        out.line("This is the new sheet, for the key that you get now.")?;
+        out.line("This is the recovery sheet for your new key.")?;
         sheet(out, next.code(), &address)?;
     }
     progress::show_key_change(out, |report| {
@@ -113,13 +117,13 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     if out.is_json() {
         return Ok(());
     }
-    out.line("Done: you have another key. Burn the old sheet, it is of no use any more.")?;
+    out.line("Your key has been replaced. Destroy the old recovery sheet: it is no longer valid.")?;
     out.line(
-        "Now start torTalk as always, for example with `tortalk run`: your contacts are told",
+        "Now start torTalk as usual, for example with `tortalk run`. Your contacts will then",
     )?;
-    out.line("then, and refuse whoever has the old key.")?;
+    out.line("be notified, and will reject anyone who uses the old key.")?;
     out.line("A contact accepts at most one new key from you per hour.")?;
-    out.line("If the thief may know your passphrase, or you have none: `tortalk passphrase set`")
+    out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
 }
 
 /// What is to be on paper.
@@ -127,14 +131,16 @@ pub(crate) fn sheet(out: Output, code: &Code, address: &str) -> Result<(), Failu
     out.line("")?;
     out.line(&out.paint(Style::Strong, "Write this down or print it, and keep it safe:"))?;
     out.line(&format!("  recovery code  {}", *code.to_text()))?;
-    out.line(&format!("  my address     {address}"))?;
+    out.line(&format!("  my invite      {address}"))?;
     out.line(&out.paint(
         Style::Faint,
-        "If your device is lost or your key is stolen, it shows your contacts that you are you.",
+        "If your device is lost or your key is stolen, this code proves your identity to your \
+         contacts.",
     ))?;
     out.line(&out.paint(
         Style::Faint,
-        "Whoever finds it can take your place: not in one bag with the device. It is shown once.",
+        "Anyone who has it can impersonate you, so keep it away from the device. It is shown only \
+         once.",
     ))?;
     out.line("")
 }
@@ -154,10 +160,11 @@ fn ask() -> Result<Code, Failure> {
     }
     let mut line = String::with_capacity(LINE_BYTES_MAX as usize);
     io::stdin().lock().take(LINE_BYTES_MAX).read_line(&mut line).map_err(|error| {
-        Failure::world(format!("the recovery code cannot be read ({error}): type it again"))
+        Failure::world(format!("cannot read the recovery code ({error}): enter it again"))
     })?;
     if line.trim().is_empty() {
-        let line = "no recovery code was given: type what stands on your sheet, or pipe it in";
+        let line = "no recovery code given: type the code from your recovery sheet, or pipe it to \
+                    standard input";
         return Err(Failure::new(Exit::Data, line));
     }
     Code::typed(line).map_err(|error| Failure::new(Exit::Data, error.to_string()))

@@ -29,7 +29,7 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
             if out.is_json() {
                 return out.object(&json!({}));
             }
-            out.line("This relay is yours no more: what still waits there is not fetched")
+            out.line("Relay removed. Messages still stored there will not be fetched.")
         }
     }
 }
@@ -47,7 +47,8 @@ async fn list(context: &Context) -> Result<(), Failure> {
         return status.relays.iter().try_for_each(|relay| out.object(relay));
     }
     if status.relays.is_empty() {
-        return out.line("No relays yet: `tortalk relays add https://relay.example:8443`");
+        return out
+            .line("No relays yet. Add one with `tortalk relays add https://relay.example:8443`.");
     }
     for relay in &status.relays {
         let url = text::one_line(&relay.url);
@@ -56,7 +57,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
     if running {
         return Ok(());
     }
-    let line = "How it stands with them is known while torTalk runs: `tortalk run`";
+    let line = "Relay status is available only while torTalk is running: `tortalk run`";
     out.line(&out.paint(Style::Faint, line))
 }
 
@@ -68,7 +69,7 @@ pub(super) fn stands(out: Output, relay: &RelayLine) -> String {
         _ => Style::Bad,
     };
     let words = words::relay(relay.state, relay.reason);
-    let whose = if relay.adopted { "(of an invite that you added) " } else { "" };
+    let whose = if relay.adopted { "(from an invite you added) " } else { "" };
     out.paint(style, &format!("{whose}{words}"))
 }
 
@@ -90,7 +91,8 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
             return failure;
         }
         // The node's message names a line of settings.toml that was never written.
-        let line = "this relay is not encrypted: use https://, or allow it with --insecure";
+        let line = "the connection to this relay is not encrypted: use https://, or allow it with \
+                    --insecure";
         Failure { line: line.to_owned(), ..failure }
     })?;
     own.warn();
@@ -99,8 +101,10 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
         return out.object(&own.address);
     }
     if !own.address.lacks.is_empty() {
-        return out.line("It is noted, and tried again whenever torTalk runs");
+        return out.line("Relay saved. torTalk will keep trying to connect whenever it runs.");
     }
-    out.line("Messages wait there for you while you are away. Your address has changed with it:")?;
+    out.line(
+        "Relay added. It stores your messages while you are offline. Your invite has changed:",
+    )?;
     out.line(&out.paint(Style::Strong, &own.address.address))
 }

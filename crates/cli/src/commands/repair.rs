@@ -18,23 +18,23 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
         return if out.is_json() {
             out.object(&object("sound", &found))
         } else {
-            out.line("Nothing is damaged: your contacts and messages are all there.")
+            out.line("No damage found: all your contacts and messages are intact.")
         };
     }
     if !out.is_json() {
-        out.line(&out.paint(Style::Strong, "Your contacts and messages are damaged."))?;
+        out.line(
+            &out.paint(Style::Strong, "The database of your contacts and messages is damaged."),
+        )?;
         out.line(&saved(&found))?;
         out.line(&lost(&found))?;
         let store = profile.store_path().display();
-        out.line(&format!(
-            "If you have a backup, put it in the place of this file instead: {store}"
-        ))?;
+        out.line(&format!("If you have a backup, restore it over this file instead: {store}"))?;
     }
-    if !args.yes && yes_or_no(out, "Go on with what is saved?")? != Some(true) {
+    if !args.yes && yes_or_no(out, "Continue with the recoverable data?")? != Some(true) {
         return if out.is_json() {
             out.object(&object("damaged", &found))
         } else {
-            out.line("Nothing was changed; `tortalk repair --yes` goes on with that.")
+            out.line("Nothing was changed. To repair the database, run `tortalk repair --yes`.")
         };
     }
     let aside = salvage.adopt()?.map(|path| path.display().to_string());
@@ -44,14 +44,17 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
         return out.object(&repaired);
     }
     if let Some(aside) = aside {
-        out.line(&format!("The damaged file is kept as {aside}"))?;
+        out.line(&format!("The damaged file was kept as {aside}"))?;
     }
-    out.line("Repaired. When torTalk runs, it asks your contacts for what they wrote and is lost.")
+    out.line(
+        "Repaired. When torTalk next runs, it will ask your contacts to resend their lost \
+         messages.",
+    )
 }
 
 fn saved(found: &Salvaged) -> String {
     let (contacts, messages) = (counted(found.contacts.saved, "contact"), found.messages.saved);
-    format!("Saved are who you are, {contacts} and {}.", counted(messages, "message"))
+    format!("Recoverable: your identity, {contacts} and {}.", counted(messages, "message"))
 }
 
 fn lost(found: &Salvaged) -> String {
@@ -63,10 +66,14 @@ fn lost(found: &Salvaged) -> String {
     let lost = [of(found.contacts, "contact"), of(found.messages, "message")];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     if lost.is_empty() {
-        return "Lost is nothing but notes on which way some messages went.".to_owned();
+        return "Lost: only the delivery details of some messages.".to_owned();
     }
-    let again = if found.contacts.lost == Some(0) { "" } else { " Add lost contacts again." };
-    format!("Lost are {}.{again}", lost.join(" and "))
+    let again = if found.contacts.lost == Some(0) {
+        ""
+    } else {
+        " You will need to add the lost contacts again."
+    };
+    format!("Lost: {}.{again}", lost.join(" and "))
 }
 
 fn counted(count: u64, what: &str) -> String {

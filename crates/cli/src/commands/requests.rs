@@ -29,16 +29,16 @@ pub(crate) async fn requests(context: &Context, command: Option<Requests>) -> Re
         Response::Contact { contact } if out.is_json() => out.object(&contact),
         Response::Contact { contact } => {
             let name = out.paint(Style::Strong, &text::one_line(&contact.name));
-            let told = format!("{name} is a contact; they are told");
+            let told = format!("{name} is a contact. They will be notified");
             out.line(&if running {
-                format!("{told} as soon as they can be reached")
+                format!("{told} as soon as they are reachable.")
             } else {
-                format!("{told} once torTalk runs: `tortalk run`")
+                format!("{told} when torTalk runs: `tortalk run`")
             })?;
             other_name(out, &contact)
         }
         Response::Done {} if out.is_json() => out.object(&json!({})),
-        Response::Done {} => out.line("The request is forgotten; they are not told"),
+        Response::Done {} => out.line("Request declined. The sender is not notified."),
         _ => Err(Failure::strange_answer()),
     }
 }
@@ -48,7 +48,7 @@ fn list(out: Output, requests: &[RequestedLine]) -> Result<(), Failure> {
         return requests.iter().try_for_each(|request| out.object(request));
     }
     if requests.is_empty() {
-        return out.line("Nobody asks to be a contact");
+        return out.line("No contact requests");
     }
     requests.iter().flat_map(|request| lines(out, request)).try_for_each(|line| out.line(&line))
 }
@@ -59,7 +59,7 @@ fn lines(out: Output, request: &RequestedLine) -> Vec<String> {
     let calls = if request.own_name.is_empty() {
         "stranger".to_owned()
     } else {
-        format!("stranger, calls themselves “{}”", text::one_line(&request.own_name))
+        format!("stranger, using the name “{}”", text::one_line(&request.own_name))
     };
     let mut lines = vec![format!(
         "{}  {}  {}",
@@ -100,7 +100,7 @@ mod tests {
         let lines = lines(Output::new(Format::Human, ColorChoice::Never), &request);
         assert_eq!(lines.len(), 3);
         assert!(lines.iter().all(|line| !line.contains(char::is_control)), "{lines:?}");
-        assert!(lines[0].starts_with("5f0c2a9100000000  stranger, calls themselves “Bob"));
+        assert!(lines[0].starts_with("5f0c2a9100000000  stranger, using the name “Bob"));
         assert!(lines[1].starts_with("    hello"));
     }
 }

@@ -57,7 +57,7 @@ async fn serve(handle: Handle, events: Events, until_eof: bool) -> Result<(), Fa
     let serving = lines::serve(handle, reader, tokio::io::stdout(), from, at_end);
     tokio::select! {
         served = serving => served
-            .map_err(|error| Failure::world(format!("standard input cannot be read ({error})"))),
+            .map_err(|error| Failure::world(format!("cannot read standard input ({error})"))),
         () = reader_gone() => Ok(()),
     }
 }
@@ -158,10 +158,10 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             format!("message to {}: {said}", name(to))
         }
         NodeEvent::PeerUp { identity, contact } => {
-            format!("{} is here", someone(contact, identity))
+            format!("{} is online", someone(contact, identity))
         }
         NodeEvent::PeerDown { identity, contact } => {
-            format!("{} is not here any more", someone(contact, identity))
+            format!("{} went offline", someone(contact, identity))
         }
         NodeEvent::PeerNamed { own_name, .. } if own_name.is_empty() => return None,
         NodeEvent::PeerNamed { identity, own_name } => {
@@ -171,34 +171,41 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::ContactMoved { name: of, .. } => out.paint(
             Style::Waiting,
             &format!(
-                "{} has a new key, and has proved with the code on their paper that it is theirs: \
-                 compare the safety number, `tortalk contacts verify`",
+                "{} has a new key, confirmed with their recovery code: check the safety number \
+                 with `tortalk contacts verify`",
                 name(of)
             ),
         ),
         NodeEvent::ContactRevoked { name: of, .. } => out.paint(
             Style::Bad,
-            &format!("{} has given up their key: whoever writes with it is not them", name(of)),
+            &format!(
+                "{} has revoked their key: messages signed with it are not from them",
+                name(of)
+            ),
         ),
         NodeEvent::PlaceClaimed { name: of, by, .. } => out.paint(
             Style::Bad,
             &format!(
-                "stranger {} says to be {}, too, with the code on their paper: ask {} whether it \
-                 was stolen",
+                "stranger {} also claims to be {}, using their recovery code: ask {} whether the \
+                 code was stolen",
                 short(by),
                 name(of),
                 name(of)
             ),
         ),
         NodeEvent::WantsContact { identity, own_name } => {
-            format!("stranger {} has you as a contact and {}", short(identity), calls(own_name))
+            format!(
+                "stranger {} has added you as a contact and {}",
+                short(identity),
+                calls(own_name)
+            )
         }
         NodeEvent::ContactRequest { request } => out.paint(Style::Waiting, &asks(request)),
         NodeEvent::Gap { name: of, missing: 0, .. } => {
-            format!("nothing of {} is missing", name(of))
+            format!("all missing messages from {} have arrived", name(of))
         }
         NodeEvent::Gap { name: of, missing, .. } => {
-            let line = format!("{missing} messages of {} have not come", name(of));
+            let line = format!("{missing} messages from {} have not arrived", name(of));
             out.paint(Style::Waiting, &line)
         }
         NodeEvent::SentAgain { name: of, count, .. } => {
@@ -208,7 +215,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             out.paint(Style::Waiting, &words::too_much(&name(of)))
         }
         NodeEvent::ContactRemoved { identity } => {
-            format!("{} is no contact any more", short(identity))
+            format!("{} is no longer a contact", short(identity))
         }
         NodeEvent::Contact { contact } => format!("{} {}", name(&contact.name), stands(contact)),
         NodeEvent::ClockDiffers { name: of, offset_ms, .. } => {
@@ -222,12 +229,13 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             out.paint(Style::Waiting, &line)
         }
         NodeEvent::RelayAdopted { relay } => format!(
-            "you have no relay of your own: answers come to {}, of the address that you added",
+            "you have no relay of your own, so replies will arrive through {}, the relay in the \
+             invite you added",
             text::one_line(relay)
         ),
         NodeEvent::RelayClockDiffers { url, offset_ms } => {
             let whose = url.as_ref().map_or_else(
-                || "somebody's relay".to_owned(),
+                || "another user's relay".to_owned(),
                 |url| format!("relay {}", text::one_line(url)),
             );
             clock_line(out, &whose, *offset_ms)
@@ -236,15 +244,15 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
             out.paint(Style::Bad, words::elsewhere(*how))
         }
         NodeEvent::ProfileElsewhere { how: None } => {
-            "nothing says any more that this profile is in use elsewhere".to_owned()
+            "this profile no longer appears to be in use elsewhere".to_owned()
         }
         NodeEvent::Safety(safety) => out.paint(style_of(safety), &safety_line(safety)),
         NodeEvent::StoreFailed { message } => out.paint(Style::Bad, &text::one_line(message)),
-        NodeEvent::StoreWorks => out.paint(Style::Good, "the disk takes messages again"),
+        NodeEvent::StoreWorks => out.paint(Style::Good, "messages can be saved to disk again"),
         NodeEvent::Missed { count } => {
-            format!("{count} more things happened, too fast to be shown")
+            format!("{count} more events arrived too quickly to be shown")
         }
-        NodeEvent::Stopped => "ended".to_owned(),
+        NodeEvent::Stopped => "stopped".to_owned(),
         _ => return None,
     })
 }
@@ -268,15 +276,16 @@ fn stands(contact: &ContactLine) -> &'static str {
 /// What somebody says of their own name, which is no contact's.
 fn calls(own_name: &str) -> String {
     if own_name.is_empty() {
-        return "gives no name".to_owned();
+        return "has not set a name".to_owned();
     }
-    format!("calls themselves “{}”", text::one_line(own_name))
+    format!("uses the name “{}”", text::one_line(own_name))
 }
 
 fn clock_line(out: Output, whose: &str, offset_ms: i64) -> String {
     let span = when::span(offset_ms.unsigned_abs());
     let way = if offset_ms > 0 { "ahead of" } else { "behind" };
-    let line = format!("the clock of {whose} is {span} {way} ours: see whether ours is right");
+    let line =
+        format!("the clock of {whose} is {span} {way} this computer's: check your system clock");
     out.paint(Style::Waiting, &line)
 }
 
@@ -305,7 +314,10 @@ mod tests {
         let named = NodeEvent::PeerNamed { identity: identity.clone(), own_name: own_name.clone() };
         assert_eq!(line(named), None);
         let wants = line(NodeEvent::WantsContact { identity, own_name });
-        assert_eq!(wants.as_deref(), Some("stranger ab has you as a contact and gives no name"));
+        assert_eq!(
+            wants.as_deref(),
+            Some("stranger ab has added you as a contact and has not set a name")
+        );
     }
 
     #[test]

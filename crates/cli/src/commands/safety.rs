@@ -52,9 +52,9 @@ pub(crate) async fn safety(
     }
     match request {
         Request::NewCircuits if stand(&safety) == Stand::On => {
-            out.line("From now on connections take other ways through Tor")
+            out.line("Connections will use new Tor circuits from now on")
         }
-        Request::NewCircuits => out.line("Nothing goes through Tor now, so there is no other way"),
+        Request::NewCircuits => out.line("Tor is not in use, so there are no circuits to replace"),
         Request::Trust { interface, yes } => out.line(&trusted(&interface, yes)),
         _ => show(out, &safety, running).and_then(|()| issues.show(out)),
     }
@@ -63,9 +63,15 @@ pub(crate) async fn safety(
 fn trusted(interface: &str, yes: bool) -> String {
     let interface = text::one_line(interface);
     if yes {
-        format!("The network on {interface} is trusted: people there find you, and you them")
+        format!(
+            "The network on {interface} is trusted: you and the people on it can discover each \
+             other"
+        )
     } else {
-        format!("The network on {interface} is not trusted: with Safety on nobody finds you there")
+        format!(
+            "The network on {interface} is not trusted: with Safety on, no one can discover you \
+             there"
+        )
     }
 }
 
@@ -105,7 +111,7 @@ async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failu
             return out.line(&format!("Safety is {}", words::headline(&safety)));
         }
         let word = if on { "on" } else { "off" };
-        out.line(&format!("Safety is {word} from the next start of torTalk on: `tortalk run`"))?;
+        out.line(&format!("Safety will be {word} when torTalk next starts: `tortalk run`"))?;
         if on { SettingIssues::find(context, None).show(out) } else { Ok(()) }
     };
     context.with_node(Reach::Profile, work).await
@@ -145,20 +151,21 @@ async fn follow(
         let wait = if may_be_over { until.min(began + LOOKS_WITHIN) } else { until };
         let event = tokio::select! {
             event = timeout_at(wait, events.next()) => event,
-            () = &mut stop => return Err(goes_on(on, "you ended the waiting")),
+            () = &mut stop => return Err(goes_on(on, "waiting was interrupted")),
         };
         let Ok(event) = event else {
             if may_be_over {
                 before = None;
                 continue;
             }
-            return Err(goes_on(on, &format!("not done within {} s", within.as_secs())));
+            return Err(goes_on(on, &format!("timed out after {} s", within.as_secs())));
         };
         match event.map(|line| line.event) {
             Some(NodeEvent::Safety(now)) => safety = *now,
             Some(NodeEvent::Missed { .. }) => safety = ask(session, Request::Safety).await?,
             Some(NodeEvent::Stopped) | None => {
-                let line = "torTalk has ended; what you chose holds when it starts: `tortalk run`";
+                let line =
+                    "torTalk has stopped; your choice applies when it next starts: `tortalk run`";
                 return Err(Failure::world(line));
             }
             Some(_) => {}
@@ -169,11 +176,11 @@ async fn follow(
 /// That the change goes on without anybody who waits for it.
 fn goes_on(on: bool, why: &str) -> Failure {
     let (exit, stays) = if on {
-        (Exit::NoTor, "Safety stays switched on")
+        (Exit::NoTor, "Safety remains on")
     } else {
-        (Exit::World, "Safety is still being switched off")
+        (Exit::World, "Safety is still turning off")
     };
-    Failure::new(exit, format!("{stays}, {why}: `tortalk safety` shows how far it is"))
+    Failure::new(exit, format!("{stays}, {why}: check the progress with `tortalk safety`"))
 }
 
 /// What is shown while one waits.
@@ -215,7 +222,7 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
     let row = |what: &str, value: &str| out.line(&format!("{what:<11} {value}"));
     if !running {
         let word = if safety.on { "on" } else { "off" };
-        return row("Safety", &format!("{word} from the next start on; torTalk does not run now"));
+        return row("Safety", &format!("{word} at the next start; torTalk is not running"));
     }
     row("Safety", &out.paint(style(safety), &words::headline(safety)))?;
     match (doctor::tor_trouble(&safety.tor), stand(safety)) {

@@ -69,7 +69,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
         return Ok(());
     }
     let line = if sent.delivery_state().is_final() {
-        format!("{said}: send it again if it still matters")
+        format!("{said}: send it again if needed")
     } else {
         // req: TOR-53
         let kept = kept.map(|kept| format!("; {kept}")).unwrap_or_default();
@@ -149,6 +149,6 @@ async fn follow(
 }
 
 fn has_ended() -> Failure {
-    let line = "torTalk has ended, and the message waits here: `tortalk run` sends it";
+    let line = "torTalk has stopped and the message is still queued: send it with `tortalk run`";
     Failure::new(Exit::NotDelivered, line)
 }

@@ -41,9 +41,9 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     let node = if running {
         let span = when::span(status.now.saturating_sub(status.started_at));
         let (pid, port) = (status.pid, status.port);
-        out.paint(Style::Good, &format!("has been running for {span}, process {pid}, port {port}"))
+        out.paint(Style::Good, &format!("running for {span}, process {pid}, port {port}"))
     } else {
-        out.paint(Style::Waiting, "does not run: start it with `tortalk run`")
+        out.paint(Style::Waiting, "not running: start it with `tortalk run`")
     };
     let name =
         if status.name.is_empty() { "(none)".to_owned() } else { text::one_line(&status.name) };
@@ -55,7 +55,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         ("visible to", words::visible_to(status.visibility).to_owned()),
         ("contacts", status.contacts.to_string()),
         ("unread", status.unread.to_string()),
-        ("carried", words::carried(status.carried.envelopes)),
+        ("carrying", words::carried(status.carried.envelopes)),
     ];
     if status.waiting > 0 {
         lines.push(("waiting", words::waiting(status.waiting)));
@@ -63,7 +63,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     if running {
         let (contacts, strangers) = (status.contacts_linked, status.strangers_linked);
         let s = if strangers == 1 { "" } else { "s" };
-        lines.push(("here now", format!("{contacts} of the contacts, {strangers} stranger{s}")));
+        lines.push(("online", format!("{contacts} of your contacts, {strangers} stranger{s}")));
     }
     if let Some(safety) = safety {
         let line = if running {

@@ -20,9 +20,10 @@ pub(super) const PATIENCE: Duration = Duration::from_secs(20);
 /// Settings under which not a byte leaves this computer. Systems call its loopback `lo`, `lo0`
 /// or something longer.
 fn settings() -> Result<String, Problem> {
-    let all = interfaces::all().map_err(|error| format!("no network interfaces: {error}"))?;
+    let all = interfaces::all()
+        .map_err(|error| format!("cannot list the network interfaces: {error}"))?;
     let loopback = all.into_iter().find(|found| found.kind == InterfaceKind::Loopback);
-    let name = loopback.ok_or("this computer has no loopback interface that is up")?.name;
+    let name = loopback.ok_or("the loopback interface is missing or down")?.name;
     Ok(format!("[network]\ninterfaces = [{name:?}]\nmdns = false\n"))
 }
 
@@ -55,10 +56,10 @@ impl Actor {
         let status = init.arg("--profile").arg(&dir).args(["init", "--name", &full_name]);
         let status = status.stdout(Stdio::null()).status().await;
         if !status.is_ok_and(|status| status.success()) {
-            return Err(format!("{name}'s profile could not be made"));
+            return Err(format!("cannot create {name}'s profile"));
         }
         std::fs::write(dir.join("settings.toml"), settings()?)
-            .map_err(|error| format!("{name}'s settings could not be written: {error}"))?;
+            .map_err(|error| format!("cannot write {name}'s settings: {error}"))?;
         Ok(Self { name, full_name, dir, running: None, shown: Vec::new() })
     }
 
@@ -77,13 +78,13 @@ impl Actor {
         run.arg("--profile").arg(&self.dir).arg("run");
         run.stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true);
         let process =
-            run.spawn().map_err(|error| format!("{} cannot start: {error}", self.name))?;
+            run.spawn().map_err(|error| format!("cannot start {}: {error}", self.name))?;
         let deadline = started + PATIENCE;
         let client = loop {
             match Client::connect(&self.dir).await {
                 Ok(client) => break client,
                 Err(error) if Instant::now() > deadline => {
-                    return Err(format!("{}'s torTalk does not answer: {error}", self.name));
+                    return Err(format!("{}'s torTalk is not responding: {error}", self.name));
                 }
                 // The socket appears when the node is ready; there is no sign before.
                 Err(_) => tokio::time::sleep(Duration::from_millis(2)).await,
@@ -96,7 +97,7 @@ impl Actor {
 
     /// Ends the process as a power cut would.
     pub(crate) async fn kill(&mut self) -> Result<(), Problem> {
-        let mut running = self.running.take().ok_or("nothing is running")?;
+        let mut running = self.running.take().ok_or("the process is not running")?;
         running.process.kill().await.map_err(|error| format!("{}: {error}", self.name))?;
         while let Some(line) = running.events.recv().await {
             self.note(&line);
@@ -106,17 +107,17 @@ impl Actor {
 
     pub(crate) async fn stop(&mut self) -> Result<(), Problem> {
         self.request(Request::Stop).await?;
-        let mut running = self.running.take().ok_or("nothing is running")?;
+        let mut running = self.running.take().ok_or("the process is not running")?;
         let ended = tokio::time::timeout(PATIENCE, running.process.wait()).await;
         match ended {
             Ok(Ok(status)) if status.success() => Ok(()),
-            Ok(_) => Err(format!("{}'s torTalk ended with an error", self.name)),
-            Err(_) => Err(format!("{}'s torTalk does not end", self.name)),
+            Ok(_) => Err(format!("{}'s torTalk exited with an error", self.name)),
+            Err(_) => Err(format!("{}'s torTalk did not exit", self.name)),
         }
     }
 
     pub(crate) async fn request(&mut self, request: Request) -> Result<Response, Problem> {
-        let running = self.running.as_ref().ok_or("nothing is running")?;
+        let running = self.running.as_ref().ok_or("the process is not running")?;
         running.client.request(request).await.map_err(|error| format!("{}: {error}", self.name))
     }
 
@@ -125,7 +126,7 @@ impl Actor {
         let request = Request::Send { to: to.to_owned(), text: text.to_owned() };
         match self.request(request).await? {
             Response::Queued(queued) => Ok(queued.message_id),
-            _ => Err(format!("{}: a text was not taken", self.name)),
+            _ => Err(format!("{}: a message was not queued", self.name)),
         }
     }
 
@@ -137,11 +138,11 @@ impl Actor {
     ) -> Result<NodeEvent, Problem> {
         let deadline = tokio::time::Instant::now() + PATIENCE;
         loop {
-            let running = self.running.as_mut().ok_or("nothing is running")?;
+            let running = self.running.as_mut().ok_or("the process is not running")?;
             let line = match timeout_at(deadline, running.events.recv()).await {
                 Ok(Some(line)) => line,
-                Ok(None) => return Err(format!("{}'s torTalk ended", self.name)),
-                Err(_) => return Err(format!("{} waited in vain for {what}", self.name)),
+                Ok(None) => return Err(format!("{}'s torTalk exited", self.name)),
+                Err(_) => return Err(format!("{} timed out waiting for {what}", self.name)),
             };
             self.note(&line);
             if fits(&line.event) {
@@ -164,7 +165,7 @@ impl Actor {
             let Some(id) = waiting.last() else { return Ok(()) };
             let request = Request::Message { id: (*id).clone() };
             let Response::Message { message } = self.request(request).await? else {
-                return Err(format!("{}: no details of a message", self.name));
+                return Err(format!("{}: unexpected response to a message query", self.name));
             };
             if message.delivery_state() == Some(wanted) {
                 waiting.pop();
@@ -188,7 +189,7 @@ impl Actor {
             if texts.filter(|text| fits(text)).count() >= count {
                 return Ok(());
             }
-            self.pause(deadline, &format!("{count} messages of {from}")).await?;
+            self.pause(deadline, &format!("{count} messages from {from}")).await?;
         }
     }
 
@@ -221,7 +222,7 @@ impl Actor {
             if fits(&contact) {
                 return Ok(());
             }
-            self.pause(deadline, &format!("{what} of {who}")).await?;
+            self.pause(deadline, &format!("{what} from {who}")).await?;
         }
     }
 
@@ -229,7 +230,7 @@ impl Actor {
     pub(crate) async fn wait_until_linked(&mut self, who: &str) -> Result<(), Problem> {
         self.wait_while(|status| {
             let nobody = status.contacts_linked + status.strangers_linked == 0;
-            nobody.then(|| format!("{who} to be near"))
+            nobody.then(|| format!("{who} to connect"))
         })
         .await
     }
@@ -237,7 +238,7 @@ impl Actor {
     /// Waits until everything of theirs is somewhere else too.
     pub(crate) async fn wait_until_nothing_waits(&mut self) -> Result<(), Problem> {
         let envelopes = |status: &Status| {
-            (status.waiting > 0).then(|| format!("{} envelopes to go out", status.waiting))
+            (status.waiting > 0).then(|| format!("{} envelopes to be sent", status.waiting))
         };
         self.wait_while(envelopes).await
     }
@@ -260,7 +261,7 @@ impl Actor {
     /// A moment between two looks, until there have been enough.
     async fn pause(&self, deadline: Instant, what: &str) -> Result<(), Problem> {
         if Instant::now() > deadline {
-            return Err(format!("{} waited in vain for {what}", self.name));
+            return Err(format!("{} timed out waiting for {what}", self.name));
         }
         tokio::time::sleep(Duration::from_millis(5)).await;
         Ok(())
@@ -318,5 +319,5 @@ impl Actor {
 /// This very program.
 fn program() -> Result<Command, Problem> {
     let path = std::env::current_exe();
-    Ok(Command::new(path.map_err(|error| format!("cannot find this program: {error}"))?))
+    Ok(Command::new(path.map_err(|error| format!("cannot locate this executable: {error}"))?))
 }

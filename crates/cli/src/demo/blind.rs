@@ -16,7 +16,7 @@ pub(super) async fn play(
     relay: &mut Relay,
     sent: &[Sent],
 ) -> Result<(), Problem> {
-    stage.scene("Everything that the relay has on disk is searched")?;
+    stage.scene("Searching the relay's files for plaintext")?;
     let mut needles = Vec::new();
     let mut mailboxes = Vec::new();
     for person in people.iter_mut() {
@@ -34,13 +34,14 @@ pub(super) async fn play(
     let found = search(&relay.dir, &needles)?;
     if let Some(Found { what, form, file, offset }) = found.first() {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
-        return Err(format!("the relay has {what} ({form}, in {name} at byte {offset})"));
+        return Err(format!("the relay stored {what} ({form}, in {name} at byte {offset})"));
     }
     let files = files_under(&relay.dir)?;
     let bytes: u64 = files.iter().filter_map(|file| file.metadata().ok()).map(|m| m.len()).sum();
     let forms: usize = needles.iter().map(Needle::forms).sum();
     stage.say(&format!(
-        "{} files, {bytes} bytes: none of {} texts, names and identities, in {forms} forms",
+        "{} files, {bytes} bytes: found none of {} messages, names and identities, in {forms} \
+         encodings",
         files.len(),
         needles.len(),
     ))?;
@@ -49,9 +50,14 @@ pub(super) async fn play(
         mailboxes.iter().map(|mailbox| Needle::new("a mailbox", mailbox)).collect();
     let found = search(&relay.dir, &known)?;
     if found.is_empty() {
-        return Err("the search does not find the mailboxes that the relay knows".to_owned());
+        return Err(
+            "the search failed to find the mailbox keys that the relay does store".to_owned()
+        );
     }
-    stage.say(&format!("the mailbox keys that it does know are found {} times", found.len()))?;
+    stage.say(&format!(
+        "control: the mailbox keys, which the relay does store, were found {} times",
+        found.len()
+    ))?;
     find_canaries(stage, &relay.dir, &needles)
 }
 
@@ -70,25 +76,25 @@ fn find_canaries(stage: Stage, folder: &Path, needles: &[Needle]) -> Result<(), 
                 fs::write(&file, &with).map_err(problem)?;
                 let found = search(folder, core::slice::from_ref(needle))?;
                 if !found.iter().any(|found| found.file == file && found.form == form) {
-                    return Err(format!("{} as {form} was planted and not found", needle.what));
+                    return Err(format!("{} was planted as {form} but not found", needle.what));
                 }
                 planted += 1;
             }
         }
         fs::write(&file, content).map_err(problem)?;
     }
-    stage.say(&format!("{planted} canaries planted, each found"))
+    stage.say(&format!("control: planted {planted} canaries and found them all"))
 }
 
 /// The intro mailbox in the text of a full invite (spec/identity.md, 5.1).
 fn intro_mailbox(address: &str) -> Result<Vec<u8>, Problem> {
     let text = address.strip_prefix("mesh:").unwrap_or(address).to_uppercase();
     let bytes = data_encoding::BASE32_NOPAD.decode(text.as_bytes());
-    let bytes = bytes.map_err(|error| format!("an address that is none: {error}"))?;
-    bytes.get(33..65).map(<[u8]>::to_vec).ok_or_else(|| "an address that is too short".to_owned())
+    let bytes = bytes.map_err(|error| format!("invalid invite: {error}"))?;
+    bytes.get(33..65).map(<[u8]>::to_vec).ok_or_else(|| "the invite is too short".to_owned())
 }
 
 fn unhex(digits: &str) -> Result<Vec<u8>, Problem> {
     let bytes = data_encoding::HEXLOWER_PERMISSIVE.decode(digits.as_bytes());
-    bytes.map_err(|error| format!("an identity that is none: {error}"))
+    bytes.map_err(|error| format!("invalid identity: {error}"))
 }

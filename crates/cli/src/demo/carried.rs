@@ -16,7 +16,7 @@ pub(super) async fn play(
     carol: &mut Actor,
     sent: &mut Vec<Sent>,
 ) -> Result<(), Problem> {
-    stage.scene("Carol comes; she and the other two add each other")?;
+    stage.scene("Carol joins and becomes a contact of Alice and Bob")?;
     carol.start().await?;
     stage.introduce(carol, alice).await?;
     stage.introduce(carol, bob).await?;
@@ -25,37 +25,38 @@ pub(super) async fn play(
     alice.wait_for_card_of(carol.name).await?;
     bob.wait_for_card_of(carol.name).await?;
 
-    stage.scene("Bob leaves; Alice writes; Carol takes it along; Alice leaves")?;
+    stage
+        .scene("Bob goes offline; Alice sends messages, which Carol carries; Alice goes offline")?;
     bob.stop().await?;
     let first = sent.len();
     for number in 0..CARRIED {
-        let text = format!("By Carol's hands, number {number} of {CARRIED}");
+        let text = format!("Carried by Carol, number {number} of {CARRIED}");
         send(alice, bob.name, text, sent).await?;
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
     alice.wait_for_states(&ours, DeliveryState::Handed).await?;
-    stage.say(&format!("alice: carol took {CARRIED} along"))?;
+    stage.say(&format!("alice: carol is carrying {CARRIED} messages"))?;
     carol.kill().await?;
     stage.say("carol: kill -9")?;
     carol.start().await?;
     alice.kill().await?;
     stage.say("alice: kill -9")?;
 
-    stage.scene("Bob comes back and meets Carol only")?;
+    stage.scene("Bob comes back online and connects only to Carol")?;
     bob.start().await?;
-    bob.wait_for_stored(alice.name, CARRIED, |text| text.starts_with("By Carol's hands")).await?;
+    bob.wait_for_stored(alice.name, CARRIED, |text| text.starts_with("Carried by Carol")).await?;
     let there = bob.history(alice.name).await?;
     for sent in &sent[first..] {
         arrived_once(bob, &there, &sent.text)?;
     }
-    stage.say(&format!("bob: {CARRIED} messages of alice, who is away"))?;
+    stage.say(&format!("bob: received {CARRIED} messages from alice, who is offline"))?;
 
-    stage.scene("Bob leaves; Alice comes back and learns of it from Carol")?;
+    stage.scene("Bob goes offline; Alice comes back and gets his receipts from Carol")?;
     bob.wait_until_nothing_waits().await?;
     bob.stop().await?;
     alice.start().await?;
     alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
-    stage.say(&format!("alice: {CARRIED} on bob's device, by his receipts"))?;
+    stage.say(&format!("alice: receipts confirm {CARRIED} messages on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await
 }

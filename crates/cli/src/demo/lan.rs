@@ -23,20 +23,20 @@ pub(super) async fn play(
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
 ) -> Result<(), Problem> {
-    stage.scene("Two processes start and find each other by beacon")?;
+    stage.scene("Two processes start and discover each other by beacon")?;
     find_each_other(stage, alice, bob).await?;
     stage.scene("They exchange invites")?;
     show_invites(stage, alice, bob).await?;
     stage.introduce(alice, bob).await?;
-    stage.scene("They talk")?;
+    stage.scene("They chat")?;
     talk(stage, alice, bob, sent).await?;
-    stage.scene("Bob's process is killed the moment his receipt is there")?;
+    stage.scene("Bob's process is killed as soon as his receipt arrives")?;
     kill_after_a_receipt(stage, alice, bob, sent).await?;
-    stage.scene("Bob's process is killed while messages are on their way")?;
+    stage.scene("Bob's process is killed while messages are in transit")?;
     kill_recipient(stage, alice, bob, sent).await?;
-    stage.scene("Alice's process is killed the moment her message is on her disk")?;
+    stage.scene("Alice's process is killed as soon as her message is saved to disk")?;
     kill_sender(stage, alice, bob, sent).await?;
-    stage.scene("What was promised is compared with what is there")?;
+    stage.scene("Comparing the delivery states with the stored messages")?;
     compare(stage, alice, bob, sent).await
 }
 
@@ -48,7 +48,7 @@ async fn find_each_other(stage: Stage, alice: &mut Actor, bob: &mut Actor) -> Re
     let linked = Instant::now();
     bob.wait_until_linked("alice").await?;
     alice.wait_until_linked("bob").await?;
-    stage.say(&format!("each has proved who they are to the other {} later", ms(linked.elapsed())))
+    stage.say(&format!("they authenticated each other {} later", ms(linked.elapsed())))
 }
 
 async fn show_invites(stage: Stage, alice: &mut Actor, bob: &mut Actor) -> Result<(), Problem> {
@@ -89,7 +89,7 @@ async fn kill_after_a_receipt(
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
 ) -> Result<(), Problem> {
-    let text = "You have this on disk, says your receipt.";
+    let text = "Your receipt says that this is on your disk.";
     let id = send(alice, bob.name, text.to_owned(), sent).await?;
     alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     bob.kill().await?;
@@ -98,9 +98,9 @@ async fn kill_after_a_receipt(
     stage.say(&format!("bob is back after {}", ms(started)))?;
     let there = bob.history(alice.name).await?;
     if !there.iter().any(|message| message.text.as_deref() == Some(text)) {
-        return Err("a message with a receipt is not in its recipient's history".to_owned());
+        return Err("a message with a receipt is missing from the recipient's history".to_owned());
     }
-    stage.say("the message with the receipt is there")?;
+    stage.say("the acknowledged message survived")?;
     Ok(())
 }
 
@@ -112,7 +112,7 @@ async fn kill_recipient(
 ) -> Result<(), Problem> {
     let mut last = String::new();
     for number in 0..UNDER_WAY {
-        let text = format!("while you fall: {number}");
+        let text = format!("sent during the crash: {number}");
         last = send(alice, bob.name, text, sent).await?;
         if number == UNDER_WAY / 2 {
             bob.kill().await?;
@@ -122,7 +122,7 @@ async fn kill_recipient(
     let started = bob.start().await?;
     stage.say(&format!("bob is back after {}", ms(started)))?;
     alice.wait_for_state(&last, DeliveryState::Delivered).await?;
-    stage.say("everything has a receipt")?;
+    stage.say("every message has a receipt")?;
     Ok(())
 }
 
@@ -133,7 +133,7 @@ async fn kill_sender(
     bob: &mut Actor,
     sent: &mut Vec<Sent>,
 ) -> Result<(), Problem> {
-    let text = "To take it is a promise too.";
+    let text = "A queued message survives a crash too.";
     let id = send(alice, bob.name, text.to_owned(), sent).await?;
     alice.kill().await?;
     stage.say("alice: kill -9")?;
@@ -141,11 +141,11 @@ async fn kill_sender(
     stage.say(&format!("alice is back after {}", ms(started)))?;
     let kept = alice.history(bob.name).await?;
     let Some(message) = kept.iter().find(|message| message.message_id == id) else {
-        return Err("a message that was taken is not in its sender's history".to_owned());
+        return Err("a queued message is missing from the sender's history".to_owned());
     };
     if message.delivery_state() != Some(DeliveryState::Delivered) {
         alice.wait_for_state(&id, DeliveryState::Delivered).await?;
     }
-    stage.say("the message went out and was confirmed")?;
+    stage.say("the message was sent and acknowledged")?;
     Ok(())
 }

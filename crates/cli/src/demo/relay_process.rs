@@ -30,9 +30,9 @@ impl Relay {
             .arg(&dir)
             .output()
             .await
-            .map_err(|error| format!("{} cannot start: {error}", program.display()))?;
+            .map_err(|error| format!("cannot start {}: {error}", program.display()))?;
         if !init.status.success() {
-            return Err("the relay's folder could not be made".to_owned());
+            return Err("cannot create the relay's data directory".to_owned());
         }
         let key =
             String::from_utf8_lossy(&init.stdout).trim().trim_start_matches("key ").to_owned();
@@ -56,8 +56,8 @@ impl Relay {
             .stderr(Stdio::null())
             .kill_on_drop(true)
             .spawn()
-            .map_err(|error| format!("the relay cannot start: {error}"))?;
-        let output = process.stdout.take().ok_or("the relay has no output")?;
+            .map_err(|error| format!("cannot start the relay: {error}"))?;
+        let output = process.stdout.take().ok_or("cannot read the relay's output")?;
         let mut lines = BufReader::new(output).lines();
         let listening = async {
             while let Ok(Some(line)) = lines.next_line().await {
@@ -68,7 +68,7 @@ impl Relay {
             false
         };
         if !timeout(PATIENCE, listening).await.unwrap_or(false) {
-            return Err("the relay does not serve".to_owned());
+            return Err("the relay did not start listening".to_owned());
         }
         self.running = Some(process);
         Ok(())
@@ -88,15 +88,16 @@ impl Relay {
 
 /// `tortalk-relay`, where the build puts it.
 fn beside_this_program() -> Result<PathBuf, Problem> {
-    let this = std::env::current_exe().map_err(|error| format!("cannot find itself: {error}"))?;
+    let this = std::env::current_exe()
+        .map_err(|error| format!("cannot locate this executable: {error}"))?;
     let name = format!("tortalk-relay{}", std::env::consts::EXE_SUFFIX);
     let program = this.with_file_name(name);
     if program.is_file() {
         return Ok(program);
     }
     Err(format!(
-        "{} is not there: build it with `cargo build --release -p tortalk-relay`, or play only \
-         the first part with `tortalk demo --lan`",
+        "{} not found: build it with `cargo build --release -p tortalk-relay`, or run only the \
+         first part with `tortalk demo --lan`",
         program.display()
     ))
 }

@@ -17,7 +17,7 @@ pub(super) async fn play(
     relay: &mut Relay,
     sent: &mut Vec<Sent>,
 ) -> Result<(), Problem> {
-    stage.scene("A relay starts; Alice and Bob use it from now on")?;
+    stage.scene("A relay starts, and Alice and Bob begin using it")?;
     relay.start().await?;
     for person in [&mut *alice, &mut *bob] {
         person.stop().await?;
@@ -32,9 +32,11 @@ pub(super) async fn play(
     for person in [&mut *alice, &mut *bob] {
         person.wait_until_nothing_waits().await?;
     }
-    stage.say("each is known there and has told the other")?;
+    stage.say("both have registered at the relay and told each other")?;
 
-    stage.scene("Bob leaves; Alice writes; the relay is killed in between; Alice leaves")?;
+    stage.scene(
+        "Bob goes offline; Alice sends messages; the relay is killed midway; Alice goes offline",
+    )?;
     bob.stop().await?;
     let first = sent.len();
     for number in 0..LEFT {
@@ -48,11 +50,11 @@ pub(super) async fn play(
     }
     let ours: Vec<String> = sent[first..].iter().map(|sent| sent.message_id.clone()).collect();
     alice.wait_for_states(&ours, DeliveryState::AtRelay).await?;
-    stage.say(&format!("alice: {LEFT} at the relay, by its signed receipts"))?;
+    stage.say(&format!("alice: signed relay receipts confirm {LEFT} messages at the relay"))?;
     alice.kill().await?;
     stage.say("alice: kill -9")?;
 
-    stage.scene("Bob comes back, is killed while he fetches, and comes back again")?;
+    stage.scene("Bob comes back, is killed while fetching, and restarts")?;
     bob.start().await?;
     let left = |text: &str| text.starts_with("At the blind relay");
     bob.wait_for_stored(alice.name, 1, left).await?;
@@ -64,14 +66,14 @@ pub(super) async fn play(
     for sent in &sent[first..] {
         arrived_once(bob, &there, &sent.text)?;
     }
-    stage.say(&format!("bob: {LEFT} messages of alice, who is away"))?;
+    stage.say(&format!("bob: received {LEFT} messages from alice, who is offline"))?;
     bob.wait_until_nothing_waits().await?;
     bob.stop().await?;
 
     stage.scene("Alice comes back and fetches Bob's receipts")?;
     alice.start().await?;
     alice.wait_for_states(&ours, DeliveryState::Delivered).await?;
-    stage.say(&format!("alice: {LEFT} on bob's device"))?;
+    stage.say(&format!("alice: {LEFT} messages on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await
 }

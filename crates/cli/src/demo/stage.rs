@@ -56,7 +56,7 @@ impl Stage {
 pub(super) async fn address(of: &mut Actor) -> Result<Address, Problem> {
     match of.request(Request::Address).await? {
         Response::Address(address) => Ok(address),
-        _ => Err(format!("{} has no address", of.name)),
+        _ => Err(format!("{} has no invite", of.name)),
     }
 }
 
@@ -85,7 +85,7 @@ pub(super) async fn compare(
         (sent.from, sent.to) == (a.name, b.name) || (sent.from, sent.to) == (b.name, a.name)
     });
     stage.say(&format!(
-        "{} and {}: {} messages, each stored once, shown once at most, confirmed",
+        "{} and {}: {} messages, each stored once, shown at most once and acknowledged",
         a.name,
         b.name,
         between.count()
@@ -104,10 +104,12 @@ async fn check_direction(
     for Sent { text, message_id, .. } in ours {
         arrived_once(reader, &there, text)?;
         let mine = kept.iter().find(|message| message.message_id == *message_id);
-        let Some(mine) = mine else { return Err(format!("forgotten by its sender: “{text}”")) };
+        let Some(mine) = mine else {
+            return Err(format!("missing from the sender's history: “{text}”"));
+        };
         if mine.delivery_state() != Some(DeliveryState::Delivered) {
             let state = mine.state.as_deref().unwrap_or("without a state");
-            return Err(format!("{state}, though it arrived: “{text}”"));
+            return Err(format!("{state}, although it arrived: “{text}”"));
         }
         let Response::Message { message } =
             writer.request(Request::Message { id: message_id.clone() }).await?

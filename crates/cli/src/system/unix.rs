@@ -54,7 +54,7 @@ pub(crate) struct RawTerminal {
 impl RawTerminal {
     pub(crate) fn enter() -> Result<Self, Failure> {
         let failed = |error: rustix::io::Errno| {
-            Failure::world(format!("the terminal cannot be used ({error}): use `tortalk send`"))
+            Failure::world(format!("cannot set up the terminal ({error}): use `tortalk send`"))
         };
         let before = tcgetattr(io::stdin()).map_err(failed)?;
         let mut raw = before.clone();

@@ -67,7 +67,7 @@ impl RawTerminal {
             io::Result::Ok(Self { before: before.map(|(mode, console)| (console, mode)) })
         };
         let terminal = changed().map_err(|error| {
-            Failure::world(format!("the console cannot be used ({error}): use `tortalk send`"))
+            Failure::world(format!("cannot set up the console ({error}): use `tortalk send`"))
         })?;
         tell("\x1b[?2004h");
         Ok(terminal)

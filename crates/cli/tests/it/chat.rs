@@ -29,7 +29,7 @@ impl Chat {
         });
         let typed = child.stdin.take().unwrap();
         let chat = Self { child, typed, lines };
-        chat.shows("/help says");
+        chat.shows("Type /help");
         chat
     }
 
@@ -77,7 +77,7 @@ fn two_who_have_sent_each_other_their_addresses_need_nothing_else() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = strangers(&home);
     let mut chat = Chat::start(alice.command(&["chat", &bob.address()]));
-    chat.shows("has not accepted you yet. What you write leaves when they have.");
+    chat.shows("has not accepted you yet. Your messages will be sent once they do.");
     chat.types("hello");
     let mut answer = Chat::start(bob.command(&["chat", &alice.address()]));
     chat.shows("has accepted you");
@@ -91,7 +91,7 @@ fn two_who_have_sent_each_other_their_addresses_need_nothing_else() {
     let mut of_carol = carol.start();
     carol.run(&["add", &bob.identity()[..8]]).ok();
     answer.shows(&format!(
-        "asks to be a contact: `tortalk add {}` says yes",
+        "sent you a contact request: accept it with `tortalk add {}`",
         &carol.identity()[..16]
     ));
     assert_eq!((chat.ends(), answer.ends()), (Some(0), Some(0)));
@@ -110,7 +110,7 @@ fn one_that_cannot_start_a_node_says_so_and_keeps_what_is_typed() {
     assert_eq!(of_alice.stop(), Some(0));
     chat.shows("this profile has a passphrase: start it with `tortalk run`");
     chat.types("still here");
-    chat.shows("This leaves when torTalk runs again: still here");
+    chat.shows("Will be sent when torTalk is running again: still here");
     let mut of_alice = alice.start_with(&run);
     chat.shows("[On Bob's device] still here");
     assert_eq!(of_bob.event("received")["message"]["text"], "still here");
@@ -144,9 +144,12 @@ fn it_delivers_lines_before_it_ends() {
     let (alice, bob, mut node) = two(&home);
     bob.run(&["send", "Alice", "before", "--wait", "0"]).ok();
     let said = alice.run_with_input(&["chat", "Bob"], b"one\n\n//two\n/help\n").ok().stdout;
-    for part in
-        ["you → Bob: one  [", "you → Bob: /two  [", "[On Bob's device] one\n", "Enter sends."]
-    {
+    for part in [
+        "you → Bob: one  [",
+        "you → Bob: /two  [",
+        "[On Bob's device] one\n",
+        "Press Enter to send",
+    ] {
         assert!(said.contains(part), "{part}: {said}");
     }
     assert_eq!(node.event("received")["message"]["text"], "one");
@@ -171,13 +174,13 @@ fn every_line_of_a_file_is_sent_or_named() {
     ]
     .concat();
     let too_long = |bytes: u32| {
-        format!("the text has {bytes} bytes; at most 65320 fit in a message: send it in parts")
+        format!("the message is too long ({bytes} bytes, limit 65320): send it in parts")
     };
     let done = alice.run_with_input(&["chat", "Bob"], &input);
     done.fails(65, &format!("lines 3, 4 and 5 were not sent: {}", too_long(70_000)));
     for line in [
         format!("Line 3 was not sent: {}", too_long(70_000)),
-        "Line 4 was not sent: this is not UTF-8 text".to_owned(),
+        "Line 4 was not sent: the input is not valid UTF-8".to_owned(),
         format!("Line 5 was not sent: {}", too_long(200_000)),
     ] {
         assert!(done.stdout.contains(&line), "{line}: {}", done.stdout);
@@ -197,7 +200,10 @@ fn every_line_of_a_file_is_sent_or_named() {
     );
     // Text with a NUL behind each letter is not what anybody means.
     let done = alice.run_with_input(&["chat", "Bob"], b"\xff\xfea\0\n\0b\0\n\0");
-    done.fails(65, "this is not UTF-8 text: save it as UTF-8; nothing from line 1 on was sent");
+    done.fails(
+        65,
+        "the input is not valid UTF-8: convert it to UTF-8; nothing was sent from line 1 onwards",
+    );
     // Whoever ends it before the last line is told, too.
     let mut chat = Chat::start(alice.command(&["chat", "Bob"]));
     chat.types(&"x".repeat(70_000));
@@ -296,7 +302,7 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
 
     // What looks like a command is asked about.
     terminal.types(b"/etc/hosts\r");
-    terminal.shows("/etc/hosts is no command: Enter again sends it as a text");
+    terminal.shows("/etc/hosts is not a command: press Enter again to send it as a message");
     terminal.types(b"\r");
     assert_eq!(node.event("received")["message"]["text"], "/etc/hosts");
 
@@ -305,7 +311,7 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
     assert_eq!(node.event("received")["message"]["text"], "hello wörld, again");
     terminal.types(b"never sent");
     terminal.types(b"\x03");
-    terminal.shows("Ctrl-C again ends");
+    terminal.shows("Press Ctrl-C again to exit");
     terminal.seen.clear();
     terminal.types(b"\x1b[A");
     terminal.shows("> never sent");
@@ -329,7 +335,7 @@ fn whoever_quits_ends_no_node_that_another_window_cannot_replace() {
     first.shows("> ");
     let mut second = Chat::start(alice.command(&["chat", "Bob"]));
     first.types(b"/quit\r");
-    first.shows("another window uses this torTalk");
+    first.shows("another client is using this torTalk process");
     second.types("still here");
     second.shows("[On Bob's device] still here");
     assert_eq!(of_bob.event("received")["message"]["text"], "still here");

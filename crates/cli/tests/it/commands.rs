@@ -50,7 +50,7 @@ fn a_profile_by_name_lies_in_the_platforms_folder() {
     let default = home.path().join("data/torTalk/default");
     let line = format!("{}: there is no profile: make one with `tortalk init`", default.display());
     home.run(&["address"]).fails(3, &line);
-    let line = "--profile .work: this is no name; write a path with a slash in it";
+    let line = "--profile .work: not a valid profile name; to give a path, include a slash";
     home.run(&["--profile", ".work", "address"]).fails(64, line);
 }
 
@@ -87,7 +87,10 @@ fn a_name_is_one_person_however_it_is_typed() {
     alice.run(&["contacts", "add", &bob.address(), "--name", "Bob "]).ok();
     alice.run(&["contacts", "add", &jurgen.address(), "--name", "Ju\u{308}rgen"]).ok();
     let said = alice.run(&["contacts", "add", &second.address(), "--name", "BOB"]).ok().stdout;
-    assert!(said.contains("Another contact is called BOB, so this one is BOB (2)"), "{said}");
+    assert!(
+        said.contains("Another contact is already named BOB, so this one is named BOB (2)"),
+        "{said}"
+    );
     let renamed = &alice.json(&["contacts", "rename", "bob (2)", "jürgen"])[0];
     assert_eq!(
         (&renamed["name"], &renamed["wanted_name"]),
@@ -118,7 +121,7 @@ fn contacts_from_adding_to_blocking() {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     assert_eq!(
         alice.run(&["contacts"]).ok().stdout,
-        "No contacts yet: `tortalk contacts add mesh:… --name Bob`\n"
+        "No contacts yet. Add one with `tortalk contacts add mesh:… --name Bob`.\n"
     );
     assert_eq!(alice.json(&["contacts"]), [] as [Value; 0]);
     let added = alice.json(&["contacts", "add", &bob.address(), "--name", "Bob"]);
@@ -163,7 +166,7 @@ fn a_card_travels_as_a_file() {
     // Nobody's file is overwritten.
     alice
         .run(&["contacts", "export-card", "alice.card"])
-        .fails(65, "alice.card: there is such a file: choose another name");
+        .fails(65, "alice.card: the file already exists: choose another name");
     // Lines of any length do, as spec/identity.md, section 6.5, says.
     let printed = alice.run(&["contacts", "export-card"]).ok().stdout.replace('\n', "");
     let lines: Vec<&[u8]> = printed.as_bytes().chunks(9).collect();
@@ -179,7 +182,7 @@ fn what_is_sent_while_nobody_is_there_is_queued() {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
     let line = "not delivered within 1 s (Waiting for Bob, who has not accepted you yet): `tortalk \
-                run` goes on trying";
+                run` will keep trying";
     alice.run(&["send", "Bob", "one", "two", "--wait", "1"]).fails(6, line);
     let sent = alice.run_with_input(&["send", "bob", "-", "--wait", "0", "--json"], b"a\nb\n").ok();
     let sent: Value = serde_json::from_str(&sent.stdout).unwrap();
@@ -235,7 +238,7 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     profile.run(&["status"]).ok();
     profile
         .run(&["passphrase", "set"])
-        .fails(3, "torTalk runs on this profile: end it, then change the passphrase");
+        .fails(3, "torTalk is running on this profile: stop it, then change the passphrase");
     assert_eq!(node.stop(), Some(0));
 
     let change = ["passphrase", "set", "--passphrase-file", "one", "--new-passphrase-file", "two"];
@@ -269,7 +272,7 @@ fn doctor_says_first_what_is_wrong() {
     let home = Home::new();
     let profile = home.profile("p");
     let looks = profile.run(&["doctor"]).ok().stdout;
-    assert_eq!(looks.lines().next(), Some("everything looks right"), "{looks}");
+    assert_eq!(looks.lines().next(), Some("no problems found"), "{looks}");
     let mut node = profile.start();
     let looks = profile.run(&["doctor"]).ok().stdout;
     assert!(looks.contains(&format!("{} is in use by torTalk", node.port)), "{looks}");
@@ -278,7 +281,8 @@ fn doctor_says_first_what_is_wrong() {
     fs::set_permissions(&profile.dir, fs::Permissions::from_mode(0o755)).unwrap();
     let looks = profile.run(&["doctor"]);
     assert_eq!((looks.code, &*looks.stderr), (Some(1), ""));
-    let line = format!("others can look into the folder: chmod 700 '{}'", profile.dir.display());
+    let line =
+        format!("other users can access the profile folder: chmod 700 '{}'", profile.dir.display());
     assert_eq!(looks.stdout.lines().next(), Some(&*line));
 
     fs::write(profile.dir.join("settings.toml"), "[network]\nbeacon = true\n").unwrap();
@@ -304,7 +308,7 @@ fn doctor_hears_its_own_beacons() {
     )
     .unwrap();
     let looks = profile.run(&["doctor"]).ok().stdout;
-    assert!(looks.contains("multicast  beacons of this machine come back"), "{looks}");
+    assert!(looks.contains("multicast  this computer receives its own beacons"), "{looks}");
 }
 
 #[test]
@@ -353,7 +357,7 @@ fn every_command_explains_itself_with_examples() {
 fn a_wrong_command_line_is_one_line_and_64() {
     let home = Home::new();
     let table: &[(&[&str], &str)] = &[
-        (&[], "a command is missing: see `tortalk --help`"),
+        (&[], "missing subcommand: see `tortalk --help`"),
         (
             &["snd"],
             "unrecognized subcommand 'snd'; a similar subcommand exists: 'send': \
@@ -371,7 +375,7 @@ fn a_wrong_command_line_is_one_line_and_64() {
         ),
         (
             &["run", "--until-eof"],
-            "--until-eof goes with --json only: add that or leave both out: see `tortalk run \
+            "--until-eof requires --json: add --json or remove --until-eof: see `tortalk run \
              --help`",
         ),
     ];

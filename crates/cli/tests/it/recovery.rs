@@ -36,7 +36,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     bob.add(&alice, "Alice");
     let (mut of_alice, mut of_bob) = together(&alice, &bob);
     alice.run(&["send", "Bob", "before"]).ok();
-    let line = "torTalk runs on this profile: end it, then try again";
+    let line = "torTalk is running on this profile: stop it, then try again";
     alice.run(&["recovery", "stolen"]).fails(3, line);
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     let before = alice.identity();
@@ -66,7 +66,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert_eq!((known.len(), &known[0]["name"]), (1, &"Alice".into()));
     assert_eq!(known[0]["identity_before"], before.as_str());
     let listed = bob.run(&["contacts"]).ok().stdout;
-    assert!(listed.contains("has a new key: compare the safety number"), "{listed}");
+    assert!(listed.contains("key changed: verify the safety number"), "{listed}");
     alice.run(&["send", "Bob", "after"]).ok();
     bob.run(&["send", "Alice", "and back"]).ok();
     assert_eq!(texts(&bob, "Alice").first().map(String::as_str), Some("before"));
@@ -74,7 +74,8 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert!(texts(&alice, "Bob").contains(&"before".to_owned()));
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     // The old sheet is of no use any more.
-    let line = "this is another profile's recovery code: look for the right sheet";
+    let line = "this recovery code belongs to another profile: check that you have the right \
+                recovery sheet";
     alice.run_with_input(&["recovery", "check"], code.as_bytes()).fails(65, line);
 }
 
@@ -93,7 +94,8 @@ fn a_lost_device_is_replaced_with_the_sheet_alone() {
     fs::remove_dir_all(&alice.dir).unwrap();
 
     let arguments = ["init", "--name", "Alice", "--lost", &address];
-    let line = "no recovery code was given: type what stands on your sheet, or pipe it in";
+    let line = "no recovery code given: type the code from your recovery sheet, or pipe it to \
+                standard input";
     anew.run_with_input(&arguments, b"").fails(65, line);
     anew.run_with_input(&arguments, code.as_bytes()).ok();
     let (_of_anew, of_bob) = together(&anew, &bob);
@@ -114,7 +116,7 @@ fn a_sheet_is_shown_once_and_checked_at_any_time() {
     let line = "this is the address of this very profile: give the one that you have lost";
     lost(&profile.address()).fails(65, line);
     let done = lost(&home.profile("lost").address()).ok().stdout;
-    assert!(done.contains("their torTalk recognises you") && !done.contains("recovery code"));
+    assert!(done.contains("Their torTalk will recognise you") && !done.contains("recovery code"));
     let again = profile.run(&["recovery", "new"]);
     assert_eq!(again.code, Some(3), "{}", again.stderr);
     let second = profile.json(&["recovery", "new", "--replace"]);

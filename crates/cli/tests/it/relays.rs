@@ -119,7 +119,7 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
     ));
     assert_eq!(
         relay_lines(&profile, 0),
-        ["note relay how it stands with relays is known while torTalk runs: `tortalk run`"]
+        ["note relay relay status is available only while torTalk is running: `tortalk run`"]
     );
     let _node = profile.start();
     let relays = settled(&profile);
@@ -128,19 +128,19 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
     let words = [
         format!("{url} is up"),
         format!(
-            "{other_key} has another key than the one in settings.toml: ask who runs it; if the \
-             key is new, put the new one there"
+            "{other_key} has a different key from the one in settings.toml: ask its operator, and \
+             update the key there if it has changed"
         ),
         format!(
-            "{nobody} is not reached (nothing listens there): see whether it runs and its address \
-             is right"
+            "{nobody} is unreachable (nothing listens there): check that it is running and that \
+             its address is correct"
         ),
         format!(
-            "{something_else} is no relay of this version, or not by this name: check its address, \
-             and for updates"
+            "{something_else} is not a compatible relay, or does not serve this host name: check \
+             its address, and check for updates"
         ),
     ];
-    let marks = ["ok", "WRONG", "WRONG", "WRONG"];
+    let marks = ["ok", "ERROR", "ERROR", "ERROR"];
     let said: Vec<String> = marks
         .iter()
         .zip(&words)
@@ -178,8 +178,8 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     other.settings(&format!("[[relays]]\nurl = \"{gone}\"\n"));
     let alone = other.run(&["address"]);
     let line = format!(
-        "tortalk: relay {gone} is not reached (nothing listens there): see whether it runs and its \
-         address is right; until then this address leads to you on the same network only\n"
+        "tortalk: relay {gone} is unreachable (nothing listens there): check that it is running \
+         and that its address is correct; until then this invite works only on the local network\n"
     );
     assert_eq!((alone.code, alone.stderr), (Some(0), line));
     assert!(alone.stdout.starts_with("mesh:") && alone.stdout.lines().count() == 1);
@@ -194,7 +194,7 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     let mut node = alice.start();
     for profile in [&alice, &bob] {
-        let none = "No relays yet: `tortalk relays add https://relay.example:8443`\n";
+        let none = "No relays yet. Add one with `tortalk relays add https://relay.example:8443`.\n";
         assert_eq!(profile.run(&["relays"]).ok().stdout, none);
         let added = profile.run(&["relays", "add", &relay.url()]).ok().stdout;
         assert!(added.ends_with(&format!("{}\n", profile.address())), "{added}");
@@ -239,13 +239,13 @@ fn a_relay_that_is_not_private_or_goes_by_another_name_is_said_to_be_so() {
         relay_lines(&profile, 1),
         [
             format!(
-                "WRONG relay relay {secured} answers without TLS, so that others could listen: see \
-                 whether the port is right, and ask who runs the relay for a certificate or an \
-                 onion address"
+                "ERROR relay relay {secured} does not use TLS, so the connection could be \
+                 intercepted: check the port, and ask the operator for a certificate or an onion \
+                 address"
             ),
             format!(
-                "WRONG relay relay {named} is no relay of this version, or not by this name: check \
-                 its address, and for updates"
+                "ERROR relay relay {named} is not a compatible relay, or does not serve this host \
+                 name: check its address, and check for updates"
             ),
         ]
     );

@@ -65,13 +65,16 @@ fn what_was_lost_comes_back_from_those_who_wrote_it() {
     // Nobody has agreed yet.
     let before = alice.files();
     let said = alice.run(&["repair"]).ok().stdout;
-    assert!(said.contains("Saved are who you are, 1 contact and "), "{said}");
-    assert!(said.contains("Nothing was changed; `tortalk repair --yes`"), "{said}");
+    assert!(said.contains("Recoverable: your identity, 1 contact and "), "{said}");
+    assert!(
+        said.contains("Nothing was changed. To repair the database, run `tortalk repair --yes`"),
+        "{said}"
+    );
     assert!(alice.files() == before);
 
     let said = alice.run(&["repair", "--yes"]).ok().stdout;
     let aside = alice.dir.join("store.sqlite.damaged");
-    assert!(said.contains(&format!("The damaged file is kept as {}", aside.display())), "{said}");
+    assert!(said.contains(&format!("The damaged file was kept as {}", aside.display())), "{said}");
     assert!(fs::read(&aside).unwrap() == damaged, "and it is as it was");
     assert_eq!(alice.identity(), identity);
     assert_eq!(alice.json(&["contacts", "list"])[0]["name"], "Bob");

@@ -26,15 +26,15 @@ fn without_a_node_it_is_a_setting_and_says_when_it_holds() {
     let home = Home::new();
     let profile = home.profile("p");
     let said = |arguments: &[&str]| profile.run(arguments).ok().stdout;
-    assert!(said(&["safety"]).starts_with("Safety      off from the next start on"));
-    let switched = "Safety is on from the next start of torTalk on: `tortalk run`\n";
+    assert!(said(&["safety"]).starts_with("Safety      off at the next start"));
+    let switched = "Safety will be on when torTalk next starts: `tortalk run`\n";
     assert_eq!(said(&["safety", "on"]), switched);
     assert!(setting(&profile));
-    assert!(said(&["safety", "status"]).starts_with("Safety      on from the next start on"));
+    assert!(said(&["safety", "status"]).starts_with("Safety      on at the next start"));
     assert!(said(&["status"]).contains("\nSafety      on\n"));
     let line = &profile.json(&["safety"])[0];
     assert_eq!((&line["on"], &line["running"]), (&json!(true), &json!(false)));
-    assert!(said(&["safety", "off"]).starts_with("Safety is off from the next start"));
+    assert!(said(&["safety", "off"]).starts_with("Safety will be off when torTalk next starts"));
     assert!(!setting(&profile));
     let alone = "this needs the network: start torTalk with `tortalk run`";
     profile.run(&["safety", "new-circuits"]).fails(1, alone);
@@ -78,11 +78,11 @@ fn switching_on_shows_each_step_until_tor_works() {
     assert_eq!(
         lines,
         [
-            "Safety is not on yet: connections that could show where you are get closed first",
+            "Safety is not on yet: closing connections that could reveal your IP address",
             "Safety is on, and nothing leaves this computer until Tor is ready (0 %)",
             "Safety is on, and nothing leaves this computer until Tor is ready (14 %)",
             "Safety is on, and nothing leaves this computer until Tor is ready (90 %)",
-            "Safety is on: relays do not see where you are",
+            "Safety is on: relays do not see your IP address",
         ]
     );
     let objects = profile.json(&["safety", "on"]);
@@ -100,19 +100,19 @@ fn switching_on_says_what_keeps_tor_and_what_to_do() {
     for (tor, line) in [
         (
             blocked.clone(),
-            "Tor is not reached from here, perhaps because this network blocks it: get bridges at \
-             https://bridges.torproject.org, write them into settings.toml as `bridges` under \
-             [tor], and start torTalk anew",
+            "Tor cannot connect, possibly because this network blocks it: get bridges from \
+             https://bridges.torproject.org, add them to `bridges` under [tor] in settings.toml, \
+             and restart torTalk",
         ),
         (
             json!({"state": "starting", "percent": 14, "held_up": "clock",
                 "clock_ahead_s": -10_800}),
-            "the clock is 3 hours behind, and Tor needs it right: set it",
+            "the system clock is 3 hours slow, and Tor needs the correct time: set the clock",
         ),
         (
             json!({"state": "missing", "missing": "not_running", "socks": "127.0.0.1:1"}),
-            "nothing answers at 127.0.0.1:1, where Tor is to be by settings.toml: start Tor \
-             there, or take out `tor_socks` and start torTalk anew",
+            "nothing is listening at 127.0.0.1:1, the Tor address in settings.toml: start Tor \
+             there, or remove `tor_socks` and restart torTalk",
         ),
     ] {
         let _node = Node::on(&profile, &[turning(), on(tor)]);
@@ -141,14 +141,14 @@ fn what_kept_tor_may_be_mended_when_somebody_asks_again() {
     let said = profile.run(&["safety", "on"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety is on, and nothing leaves this computer until Tor is ready (5 %)\n\
-         Safety is on: relays do not see where you are\n"
+        "Safety is on, and nothing leaves this computer until Tor is ready (5 %)\nSafety is on: \
+         relays do not see your IP address\n"
     );
     drop(node);
     // It is not.
     let _node = Node::on(&profile, &[missing]);
-    let line = "Safety is on, and nothing leaves this computer: another program uses the Tor of \
-                this profile: end it";
+    let line = "Safety is on, and nothing leaves this computer: another program is using this \
+                profile's Tor: stop it";
     profile.run(&["safety", "on"]).fails(7, line);
 }
 
@@ -157,8 +157,8 @@ fn whoever_does_not_wait_leaves_it_switched_on() {
     let home = Home::new();
     let profile = home.profile("p");
     let node = Node::on(&profile, &[on(json!({"state": "starting", "percent": 14}))]);
-    let stays = "Safety stays switched on, ";
-    let later = ": `tortalk safety` shows how far it is";
+    let stays = "Safety remains on, ";
+    let later = ": check the progress with `tortalk safety`";
     let child = {
         let mut command = profile.command(&["safety", "on"]);
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -172,9 +172,9 @@ fn whoever_does_not_wait_leaves_it_switched_on() {
         rustix::process::kill_process(pid, Signal::INT).unwrap();
         child
     };
-    Outcome::at_end_of(child).fails(7, &format!("{stays}you ended the waiting{later}"));
+    Outcome::at_end_of(child).fails(7, &format!("{stays}waiting was interrupted{later}"));
     let waited = profile.run(&["safety", "on", "--wait", "1"]);
-    waited.fails(7, &format!("{stays}not done within 1 s{later}"));
+    waited.fails(7, &format!("{stays}timed out after 1 s{later}"));
     let said = profile.run(&["safety", "on", "--wait", "0"]).ok().stdout;
     assert_eq!(said, "Safety is on, and nothing leaves this computer until Tor is ready (14 %)\n");
     let switched = node.asked().into_iter().filter(|request| request["do"] == "set_safety");
@@ -186,7 +186,7 @@ fn a_node_that_ends_or_is_older_is_said() {
     let home = Home::new();
     let profile = home.profile("p");
     let node = Node::on(&profile, &[turning(), Value::Null]);
-    let line = "torTalk has ended; what you chose holds when it starts: `tortalk run`";
+    let line = "torTalk has stopped; your choice applies when it next starts: `tortalk run`";
     profile.run(&["safety", "on"]).fails(1, line);
     drop(node);
     let _node = Node::on(&profile, &[]);
@@ -218,12 +218,13 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
     let said = profile.run(&["safety"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety      on: relays do not see where you are\n\
-         Tor         works, the one at 127.0.0.1:9050\n\
+        "Safety      on: relays do not see your IP address\n\
+         Tor         working, at 127.0.0.1:9050\n\
          relay       https://relay.example:8443 through Tor\n\
-         relay       http://a.onion:80 not connected; through Tor, hidden on both sides\n\
+         relay       http://a.onion:80 not connected; through Tor, with both ends hidden\n\
          person      Bob\u{fffd}[2J over the local network\n\
-         contacts    reach you through relays alone, because this Tor offers no more\n\
+         contacts    can reach you only through relays, because this Tor does not let torTalk \
+         create an onion service\n\
          network     wlan0 (00:11:22:33:44:55) is trusted\n\
          network     eth0 (192.0.2.0/24) is not trusted: `tortalk safety trust eth0`\n\
          network     usb0 is not trusted: `tortalk safety trust usb0`\n\
@@ -241,12 +242,12 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
         assert!(asked.is_empty(), "{asked:?}");
         only.unwrap()
     };
-    let line = "The network on eth0 is trusted: people there find you, and you them";
+    let line = "The network on eth0 is trusted: you and the people on it can discover each other";
     let trust = |interface, yes| json!({"do": "trust", "interface": interface, "yes": yes});
     assert_eq!(asked(&["safety", "trust", "eth0"], line), trust("eth0", true));
-    let line = "The network on wlan0 is not trusted: with Safety on nobody finds you there";
+    let line = "The network on wlan0 is not trusted: with Safety on, no one can discover you there";
     assert_eq!(asked(&["safety", "distrust", "wlan0"], line), trust("wlan0", false));
-    let line = "From now on connections take other ways through Tor";
+    let line = "Connections will use new Tor circuits from now on";
     assert_eq!(asked(&["safety", "new-circuits"], line), json!({"do": "new_circuits"}));
 }
 
@@ -255,12 +256,12 @@ fn what_is_wrong_with_tor_is_said_once_with_safety_off_too() {
     let home = Home::new();
     let profile = home.profile("p");
     let missing = json!({"state": "missing", "missing": "folder_in_use"});
-    let line = "another program uses the Tor of this profile: end it\n";
+    let line = "another program is using this profile's Tor: stop it\n";
     let mut safety = off();
     safety["tor"] = missing.clone();
     let node = Node::on(&profile, &[safety]);
     let said = profile.run(&["safety"]).ok().stdout;
-    assert_eq!(said, format!("Safety      off: relays see where you are\nTor         {line}"));
+    assert_eq!(said, format!("Safety      off: relays see your IP address\nTor         {line}"));
     drop(node);
     let _node = Node::on(&profile, &[on(missing)]);
     let said = profile.run(&["safety"]).ok().stdout;
@@ -277,7 +278,7 @@ fn switching_off_waits_until_it_is_off() {
     let said = profile.run(&["safety", "off"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety is still on, and being switched off\nSafety is off: relays see where you are\n"
+        "Safety is still on, and turning off\nSafety is off: relays see your IP address\n"
     );
 }
 
@@ -311,8 +312,8 @@ fn on_a_terminal_one_line_changes_in_its_place() {
     let said = String::from_utf8(bytes[..read].to_vec()).unwrap();
     assert_eq!(
         said,
-        "\r\x1b[KSafety is on, and nothing leaves this …\
-         \r\x1b[KSafety is on: relays do not see where …\r\n"
+        "\r\x1b[KSafety is on, and nothing leaves this …\r\x1b[KSafety is on: relays do not see \
+         your I…\r\n"
     );
     drop(inner);
 }

@@ -67,10 +67,10 @@ fn whoever_nearby_shows_is_added_by_what_it_shows() {
     // Nobody runs here: each of the two looks for itself.
     let shown = alice.run(&["nearby"]).ok().stdout;
     let digits = &bob.identity()[..16];
-    assert!(shown.starts_with(&format!("{digits}  stranger, calls themselves “bob”\n")), "{shown}");
-    assert!(shown.contains(&format!("`tortalk add {digits}` asks to be a contact")), "{shown}");
+    assert!(shown.starts_with(&format!("{digits}  stranger, using the name “bob”\n")), "{shown}");
+    assert!(shown.contains(&format!("contact request with `tortalk add {digits}`")), "{shown}");
     let added = alice.run(&["add", digits]).ok().stdout;
-    assert!(added.ends_with("They have to accept you too, and have been asked.\n"), "{added}");
+    assert!(added.ends_with("Contact request sent. They still need to accept it.\n"), "{added}");
     assert_eq!(of_bob.event("contact_request")["request"]["identity"], alice.identity());
     // Somebody who is not there is looked for, and not for ever.
     let failed = alice.run(&["add", "0123456789abcdef"]);
@@ -95,13 +95,16 @@ fn who_does_not_know_us_is_asked_and_decides() {
     assert_eq!(bob.json(&["requests", "list"])[0]["text"], "we met");
     assert_eq!(bob.json(&["contacts"]), [] as [Value; 0]);
     let accepted = bob.run(&["requests", "accept", &digits, "--name", "Alice"]).ok().stdout;
-    assert_eq!(accepted, "Alice is a contact; they are told as soon as they can be reached\n");
+    assert_eq!(
+        accepted,
+        "Alice is a contact. They will be notified as soon as they are reachable.\n"
+    );
     of_alice.line("delivery", |line| line["event"] == "state" && line["state"] == "delivered");
-    assert_eq!(bob.run(&["requests"]).ok().stdout, "Nobody asks to be a contact\n");
+    assert_eq!(bob.run(&["requests"]).ok().stdout, "No contact requests\n");
     assert_eq!(bob.run(&["send", "Alice", "hello"]).ok().stdout, "On Alice's device\n");
     let history = alice.run(&["history"]).ok().stdout;
-    assert!(history.contains("you → Bob: (asked them to accept you) we met  [On Bob's device]"));
-    assert!(bob.run(&["history"]).ok().stdout.contains("Alice: (asked to be a contact) we met\n"));
+    assert!(history.contains("you → Bob: (your contact request) we met  [On Bob's device]"));
+    assert!(bob.run(&["history"]).ok().stdout.contains("Alice: (contact request) we met\n"));
     // Somebody else is turned down, and does not learn it.
     let carol = home.profile("carol");
     carol.dials(&of_bob);
@@ -114,14 +117,13 @@ fn who_does_not_know_us_is_asked_and_decides() {
     bob.run(&["contacts", "block", &carol.identity()]).ok();
     assert_eq!(bob.json(&["contacts"])[1]["standing"], "blocked");
     let unblocked = bob.run(&["contacts", "unblock", &carol.identity()]).ok().stdout;
-    assert_eq!(unblocked, "They are not blocked any more\n");
+    assert_eq!(unblocked, "Unblocked\n");
     assert_eq!(bob.json(&["contacts"]).len(), 1);
     // Who is removed is a stranger, and what they know is of no use any more.
     let card = bob.run(&["contacts", "export-card"]).ok().stdout;
     assert_eq!(
         bob.run(&["contacts", "remove", "Alice"]).ok().stdout,
-        "They are no contact any more, and what they know of how to reach you does not work any \
-         more\n"
+        "Contact removed. The details they had for reaching you no longer work.\n"
     );
     let gone = alice.identity();
     of_bob.line("removal", |line| line["event"] == "contact_removed" && line["identity"] == gone);
@@ -291,7 +293,7 @@ fn a_message_that_somebody_took_along_says_who() {
     alice.run(&["send", "Bob", "see you", "--wait", "0"]).ok();
     of_alice.line("carrier", |line| line["event"] == "state" && line["state"] == "handed");
     // Long enough for Carol to take it, on a busy machine too.
-    let line = "not delivered within 3 s (With Carol): torTalk goes on trying";
+    let line = "not delivered within 3 s (With Carol): torTalk will keep trying";
     alice.run(&["send", "Bob", "hello", "--wait", "3"]).fails(6, line);
     let shown = alice.run(&["history", "Bob"]).ok().stdout;
     assert!(shown.contains("you → Bob: see you  [With Carol]\n"), "{shown}");

@@ -38,7 +38,7 @@ pub(super) fn look(
     if now < EARLIEST_MS {
         let said = says!(
             "clock-long-ago",
-            "the clock says {time}, which is long ago: set it right",
+            "the system clock is far in the past ({time}): correct it",
             time = when::day_and_time(now),
         );
         return found.wrong(Check::Clock, said);
@@ -46,8 +46,8 @@ pub(super) fn look(
     if let Some(relay) = judged {
         let said = says!(
             "clock-certificate",
-            "by this machine's clock the certificate of the relay {url} does not hold: set the \
-             clock right",
+            "the certificate of relay {url} is not valid according to the system clock: correct \
+             the clock",
             time = when::day_and_time(now),
             url = &*relay.url,
         );
@@ -58,22 +58,19 @@ pub(super) fn look(
     if behind > TOLERANCE_MS {
         let said = says!(
             "clock-behind-stored",
-            "the clock is {off_ms} behind what was stored here: see whether it is right",
+            "the system clock is {off_ms} behind the newest data in this profile: check the clock",
             off_ms = Value::Span(behind),
         );
         return found.wrong(Check::Clock, said);
     }
     let beside = match clocks.len() {
-        0 => "; nobody is connected to compare it with".to_owned(),
-        1 => "; one other was asked".to_owned(),
-        count => format!("; {count} others were asked"),
+        0 => "; no one is connected to compare it with".to_owned(),
+        1 => "; compared with 1 other clock".to_owned(),
+        count => format!("; compared with {count} other clocks"),
     };
     let others = clocks.len();
     let time = when::day_and_time(now);
-    found.good(
-        Check::Clock,
-        says!("clock-right", "says {time}{beside}", time = time, others = others),
-    );
+    found.good(Check::Clock, says!("clock-right", "{time}{beside}", time = time, others = others));
 }
 
 /// What the clocks of others say of ours.
@@ -105,14 +102,14 @@ fn beside_others(clocks: &[ClockLine]) -> Others {
         return Others::AgainstUs(if is_behind {
             says!(
                 "clock-behind",
-                "the clock is {off_ms} behind the clocks of {count} others: set it right",
+                "the system clock is {off_ms} behind {count} other clocks: correct it",
                 off_ms = off,
                 count = most.len(),
             )
         } else {
             says!(
                 "clock-ahead",
-                "the clock is {off_ms} ahead of the clocks of {count} others: set it right",
+                "the system clock is {off_ms} ahead of {count} other clocks: correct it",
                 off_ms = off,
                 count = most.len(),
             )
@@ -123,14 +120,16 @@ fn beside_others(clocks: &[ClockLine]) -> Others {
         return Others::AgainstUs(if is_behind {
             says!(
                 "clock-behind-one",
-                "the clock is {off_ms} behind the one of {named}: set right whichever is wrong",
+                "the system clock is {off_ms} behind the clock of {named}: correct whichever is \
+                 wrong",
                 off_ms = off,
                 whose = &*first.whose,
             )
         } else {
             says!(
                 "clock-ahead-one",
-                "the clock is {off_ms} ahead of the one of {named}: set right whichever is wrong",
+                "the system clock is {off_ms} ahead of the clock of {named}: correct whichever is \
+                 wrong",
                 off_ms = off,
                 whose = &*first.whose,
             )
@@ -144,15 +143,16 @@ fn one_is_off(clock: &ClockLine) -> Said {
     if clock.offset_ms > 0 {
         says!(
             "clock-of-ahead",
-            "the clock of {named} is {off_ms} ahead of ours: tell them, or see whether ours is \
-             right",
+            "the clock of {named} is {off_ms} ahead of this computer's: tell them, or check your \
+             own clock",
             off_ms = off,
             whose = &*clock.whose,
         )
     } else {
         says!(
             "clock-of-behind",
-            "the clock of {named} is {off_ms} behind ours: tell them, or see whether ours is right",
+            "the clock of {named} is {off_ms} behind this computer's: tell them, or check your own \
+             clock",
             off_ms = off,
             whose = &*clock.whose,
         )
@@ -161,7 +161,7 @@ fn one_is_off(clock: &ClockLine) -> Said {
 
 fn named(clock: &ClockLine) -> String {
     match (clock.relay, clock.whose.as_str()) {
-        (true, "") => "somebody's relay".to_owned(),
+        (true, "") => "another user's relay".to_owned(),
         (true, url) => format!("the relay {url}"),
         (false, name) => name.to_owned(),
     }
@@ -199,16 +199,16 @@ mod tests {
     fn two_who_agree_are_believed_and_one_is_not() {
         assert_eq!(
             against(&[clock("Bob", 365 * DAY)]),
-            "the clock is 365 days behind the one of Bob: set right whichever is wrong"
+            "the system clock is 365 days behind the clock of Bob: correct whichever is wrong"
         );
         assert_eq!(
             against(&[clock("http://r:1", -365 * DAY)]),
-            "the clock is 365 days ahead of the one of the relay http://r:1: set right whichever \
-             is wrong"
+            "the system clock is 365 days ahead of the clock of the relay http://r:1: correct \
+             whichever is wrong"
         );
         assert_eq!(
             against(&[clock("Bob", -3 * DAY), clock("Eve", 9 * DAY), clock("Al", -4 * DAY)]),
-            "the clock is 4 days ahead of the clocks of 2 others: set it right"
+            "the system clock is 4 days ahead of 2 other clocks: correct it"
         );
     }
 

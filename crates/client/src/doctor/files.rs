@@ -26,8 +26,8 @@ pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {
             return Err(says!(
                 "profile-out-of-reach",
-                "{dir}: a folder above it keeps you out: run this as the user whose profile it \
-                 is, or give another --profile",
+                "{dir}: permission denied on a parent folder: run this as the profile's owner, or \
+                 choose another --profile",
                 dir = shown(),
             ));
         }
@@ -36,15 +36,15 @@ pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
     if !metadata.is_dir() {
         return Err(says!(
             "profile-no-folder",
-            "{dir}: a profile is a folder, and this is none: give its folder",
+            "{dir}: not a folder: specify the profile's folder",
             dir = shown(),
         ));
     }
     if let Some(user) = system::belongs_to_another(&metadata) {
         return Err(says!(
             "profile-of-another",
-            "{dir}: this profile belongs to another user (number {user}): run this as that user, \
-             or give another --profile",
+            "{dir}: this profile belongs to another user (uid {user}): run this as that user, or \
+             choose another --profile",
             dir = shown(),
             user = u64::from(user),
         ));
@@ -52,7 +52,7 @@ pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
     if fs::read_dir(dir).is_err() || fs::metadata(dir.join(".")).is_err() {
         return Err(says!(
             "profile-closed",
-            "{dir}: its rights keep you out: chmod 700 '{dir}'",
+            "{dir}: permission denied: chmod 700 '{dir}'",
             dir = shown(),
         ));
     }
@@ -68,7 +68,7 @@ pub(super) async fn look_at_profile(
     let profile = match profiles::open(dir, ask) {
         Ok(profile) => profile,
         Err(OpenProfileError::NeedsPassphrase { .. }) => {
-            let said = says!("profile-locked", "has a passphrase, so it was not looked into");
+            let said = says!("profile-locked", "not checked because it needs a passphrase");
             found.note(Check::Profile, said);
             return None;
         }
@@ -79,7 +79,7 @@ pub(super) async fn look_at_profile(
         }
     };
     let shown = dir.display().to_string();
-    found.good(Check::Profile, says!("profile-opens", "{dir} opens", dir = shown));
+    found.good(Check::Profile, says!("profile-opens", "{dir} can be opened", dir = shown));
     let latest = async {
         let session = Session::start(profile, Reach::Profile).await?;
         session.with(latest_message).await
@@ -113,7 +113,7 @@ fn tell_of_messages(
 ) -> Option<u64> {
     match latest {
         Ok(latest) => {
-            found.good(Check::Messages, says!("messages-readable", "can be read"));
+            found.good(Check::Messages, says!("messages-readable", "readable"));
             latest
         }
         Err(error) => {
@@ -127,11 +127,11 @@ fn tell_of_messages(
 pub(super) fn look_at_folder(dir: &Path, settings: Option<&Settings>, found: &mut Findings) {
     let Ok(metadata) = fs::metadata(dir) else { return };
     if system::is_closed_to_others(&metadata) {
-        found.good(Check::Rights, says!("folder-closed", "only you can look into the folder"));
+        found.good(Check::Rights, says!("folder-closed", "only you can access the profile folder"));
     } else {
         let said = says!(
             "folder-open",
-            "others can look into the folder: chmod 700 '{dir}'",
+            "other users can access the profile folder: chmod 700 '{dir}'",
             dir = dir.display().to_string(),
         );
         found.wrong(Check::Rights, said);
@@ -148,20 +148,19 @@ pub(super) fn look_at_folder(dir: &Path, settings: Option<&Settings>, found: &mu
                 let full = if free < MIB { "full" } else { "nearly full" };
                 let said = says!(
                     "disk-full",
-                    "the disk of this profile is {full}, only {free_mib} MiB are free: free some \
-                     space",
+                    "the profile's disk is {full}, with only {free_mib} MiB left: free some space",
                     free_mib = free / MIB,
                 );
                 found.wrong(Check::Disk, said);
             } else {
-                let said = says!("disk-free", "{free_mib} MiB are free", free_mib = free / MIB);
+                let said = says!("disk-free", "{free_mib} MiB free", free_mib = free / MIB);
                 found.good(Check::Disk, said);
             }
         }
         Err(error) => {
             let said = says!(
                 "disk-unknown",
-                "its free space is not known ({error})",
+                "cannot determine the free space ({error})",
                 error = error.to_string(),
             );
             found.note(Check::Disk, said);

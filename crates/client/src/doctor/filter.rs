@@ -51,7 +51,7 @@ pub(super) fn look(
     };
     Some(says!(
         "firewall-on",
-        "{name} is on, and others get through only if it lets in TCP port {port} and UDP port \
+        "{name} is active, so others can connect only if it allows TCP port {port} and UDP port \
          {udp}: `{command}`",
         name = name,
         port = port,
@@ -169,8 +169,8 @@ mod tests {
         assert_eq!(
             says(InterfaceKind::Network, None).as_deref(),
             Some(
-                "ufw is on, and others get through only if it lets in TCP port 45454 and UDP port \
-                 54545: `sudo ufw allow 45454/tcp; sudo ufw allow 54545/udp`"
+                "ufw is active, so others can connect only if it allows TCP port 45454 and UDP \
+                 port 54545: `sudo ufw allow 45454/tcp; sudo ufw allow 54545/udp`"
             )
         );
         assert_eq!(says(InterfaceKind::Loopback, None), None);

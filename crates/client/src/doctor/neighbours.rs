@@ -131,7 +131,7 @@ impl Around<'_> {
                 Reach::Refused => {
                     let said = says!(
                         "neighbour-refuses",
-                        "{address} is heard, but nothing listens on its port {port}",
+                        "{address} sends beacons, but nothing is listening on its port {port}",
                         address = ip,
                         port = port,
                     );
@@ -140,7 +140,8 @@ impl Around<'_> {
                 Reach::Forbidden => {
                     let said = says!(
                         "firewall-keeps-in",
-                        "this machine's own firewall lets nothing out to {address}: let TCP out",
+                        "this computer's firewall blocks connections to {address}: allow outgoing \
+                         TCP",
                         address = ip,
                     );
                     found.wrong(Check::Firewall, said);
@@ -148,8 +149,9 @@ impl Around<'_> {
                 Reach::Elsewhere => {
                     let said = says!(
                         "neighbour-blocked",
-                        "{address} answers, but not on TCP port {port}: a firewall there or here \
-                         drops it; let that port in there, and TCP out here",
+                        "{address} responds, but not on TCP port {port}: a firewall on either side \
+                         is dropping the connection; allow that port on their side, and outgoing \
+                         TCP on yours",
                         address = ip,
                         port = port,
                     );
@@ -171,17 +173,17 @@ impl Around<'_> {
             if self.has_link(&interface) || tried.iter().any(other) {
                 let said = says!(
                     "neighbours-silent",
-                    "beacons of {addresses} come in and nothing else does, while others are \
-                     reached: perhaps a firewall there drops everything",
+                    "only beacons arrive from {addresses}, although other peers are reachable: a \
+                     firewall on their side may be dropping all traffic",
                     addresses = shown,
                 );
                 found.note(Check::Neighbours, said);
             } else {
                 let said = says!(
                     "neighbours-apart",
-                    "beacons of {addresses} come in on {interface} and nothing else gets through: \
-                     either this network keeps its devices apart (client isolation), or firewalls \
-                     drop everything; use another network, or a relay",
+                    "beacons from {addresses} arrive on {interface}, but no other traffic gets \
+                     through: either this network uses client isolation or firewalls drop \
+                     everything; use another network or a relay",
                     addresses = shown,
                     interface = interface,
                 );
@@ -205,8 +207,8 @@ impl Around<'_> {
             let ip = ip.unwrap_or_else(|_| link.address.clone());
             let line = says!(
                 "multicast-lost",
-                "{address} is linked, but no beacon comes in on {interface}: either this network \
-                 drops multicast, or whoever is there hides; name people as `peers` in \
+                "{address} is connected, but no beacons arrive on {interface}: either this network \
+                 drops multicast or that peer is hidden; list addresses under `peers` in \
                  settings.toml",
                 address = ip,
                 interface = interface,
@@ -225,14 +227,14 @@ impl Around<'_> {
         if heard == 0 && links == 0 && settings.network.beacons {
             let said = says!(
                 "neighbours-none",
-                "nobody is heard: nobody is here, or this network drops multicast; an address of \
-                 somebody may be named as `peers` in settings.toml"
+                "no beacons received: either no one is nearby or this network drops multicast; you \
+                 can list addresses under `peers` in settings.toml"
             );
             found.note(Check::Neighbours, said);
         } else {
             let said = says!(
                 "neighbours-here",
-                "{heard} heard, {linked} linked, {dialled} of these dialled from here",
+                "{heard} discovered, {linked} connected ({dialled} outgoing)",
                 heard = heard,
                 linked = links,
                 dialled = dialled,

@@ -81,8 +81,11 @@ fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpLis
             return Some((listeners, port));
         }
         (Err(error), None) if error.kind() == ErrorKind::AddrInUse => {
-            let said =
-                says!("port-in-use", "{port} is in use: torTalk takes any other", port = port);
+            let said = says!(
+                "port-in-use",
+                "{port} is in use: torTalk will pick a free port",
+                port = port
+            );
             found.good(Check::Port, said);
         }
         (Err(error), _) if error.kind() == ErrorKind::AddrInUse => {
@@ -90,7 +93,7 @@ fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpLis
             let by = by.map_or_else(|| "another program".to_owned(), holder::process);
             let said = says!(
                 "port-taken",
-                "port {port} is taken by {by}: end that program, or choose another `tcp_port` in \
+                "port {port} is in use by {by}: stop that program, or choose another `tcp_port` in \
                  settings.toml",
                 port = port,
                 by = by,
@@ -100,7 +103,7 @@ fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpLis
         (Err(error), _) => {
             let said = says!(
                 "port-unusable",
-                "port {port} cannot be listened on ({error}): choose another `tcp_port` in \
+                "cannot listen on port {port} ({error}): choose another `tcp_port` in \
                  settings.toml",
                 port = port,
                 error = error.to_string(),
@@ -130,7 +133,7 @@ fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Int
         Err(error) => {
             let said = says!(
                 "interfaces-unknown",
-                "the network interfaces cannot be listed ({error}): try as root",
+                "cannot list the network interfaces ({error}): try again as root",
                 error = error.to_string(),
             );
             found.wrong(Check::Interfaces, said);
@@ -151,7 +154,8 @@ fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Int
                 Some(name) => {
                     let said = says!(
                         "interface-missing",
-                        "`{name}` of settings.toml is not up: connect it or leave it out",
+                        "interface `{name}` from settings.toml is not up: connect it or remove it \
+                         from the list",
                         name = &**name,
                     );
                     found.wrong(Check::Interfaces, said);
@@ -164,15 +168,17 @@ fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Int
             if chosen.iter().any(|interface| interface.kind != InterfaceKind::Loopback) {
                 found.good(Check::Interfaces, used(&here));
             } else if others.is_empty() {
-                let said =
-                    says!("interfaces-none", "this machine is on no network: connect it to one");
+                let said = says!(
+                    "interfaces-none",
+                    "this computer is not connected to a network: connect it to one"
+                );
                 found.wrong(Check::Interfaces, said);
             } else {
                 let said = says!(
                     "interfaces-virtual",
-                    "this machine is on no network but {names}, which are left out as tunnels, \
-                     bridges or virtual ones: connect it to one, or name them as `interfaces` in \
-                     settings.toml",
+                    "this computer is connected only through {names}, and tunnels, bridges and \
+                     virtual interfaces are skipped: connect to a network, or list them under \
+                     `interfaces` in settings.toml",
                     names = named(&others),
                 );
                 found.wrong(Check::Interfaces, said);
@@ -216,8 +222,7 @@ async fn look_at_firewall(
         None => match filter::look(Path::new("/"), port, chosen, diagnosis) {
             Some(said) => found.note(Check::Firewall, said),
             None => {
-                let said =
-                    says!("firewall-lets", "connections of this machine with itself come through");
+                let said = says!("firewall-lets", "this computer can connect to its own port");
                 found.good(Check::Firewall, said);
             }
         },
@@ -225,8 +230,8 @@ async fn look_at_firewall(
             let what = if kind == ErrorKind::TimedOut { "dropped" } else { "refused" };
             let said = says!(
                 "firewall-blocks",
-                "connections to {address} on TCP port {port} are {what} by this machine's own \
-                 firewall: let that port in",
+                "connections to {address} on TCP port {port} are {what} by this computer's \
+                 firewall: allow that port",
                 address = interface.ip.to_string(),
                 port = port,
             );
@@ -252,7 +257,10 @@ fn look_at_visibility(settings: &Settings, status: Option<&Status>, found: &mut 
         None => network.visibility == Visibility::Nobody,
     };
     if nobody {
-        let said = says!("hidden", "nobody here can see you, and you find nobody");
+        let said = says!(
+            "hidden",
+            "you are hidden: no one on this network can see you, and you cannot discover anyone"
+        );
         found.note(Check::Visibility, said);
     }
     if !network.beacons && !network.mdns {
@@ -274,14 +282,14 @@ async fn look_at_multicast(chosen: &[Interface], found: &mut Findings) {
         };
         if is_back {
             // By the other protocol people are found.
-            found.note(Check::Multicast, lost(&format!("of {}", failed.ip), failed));
+            found.note(Check::Multicast, lost(&format!("from {}", failed.ip), failed));
         } else {
             back = false;
             found.wrong(Check::Multicast, lost(&format!("on {name}"), failed));
         }
     }
     if back {
-        let said = says!("multicast-works", "beacons of this machine come back");
+        let said = says!("multicast-works", "this computer receives its own beacons");
         found.good(Check::Multicast, said);
     }
 }
@@ -291,12 +299,12 @@ fn lost(place: &str, probed: &Probed) -> Said {
     let (port, interface) = (Groups::PROTOCOL.port, &*probed.interface);
     let came = match probed.outcome {
         Outcome::Refused(ErrorKind::PermissionDenied) => {
-            "cannot be sent: this machine's own firewall forbids it"
+            "cannot be sent: this computer's firewall blocks it"
         }
         Outcome::Refused(kind) => {
             return says!(
                 "multicast-unsent",
-                "{place} multicast cannot be sent ({error}): see whether this network has \
+                "multicast {place} cannot be sent ({error}): check that this network supports \
                  multicast",
                 interface = interface,
                 error = kind.to_string(),
@@ -305,17 +313,18 @@ fn lost(place: &str, probed: &Probed) -> Said {
         Outcome::NoSocket(kind) => {
             return says!(
                 "multicast-unheard",
-                "{place} multicast cannot be heard ({error}): see who else uses UDP port {port}",
+                "multicast {place} cannot be received ({error}): check what else is using UDP port \
+                 {port}",
                 interface = interface,
                 error = kind.to_string(),
                 port = port,
             );
         }
-        Outcome::Lost | Outcome::Back => "does not come back: this machine's own firewall drops it",
+        Outcome::Lost | Outcome::Back => "is not received back: this computer's firewall drops it",
     };
     says!(
         "multicast-blocked",
-        "{place} multicast {came}; let UDP port {port} in and out",
+        "multicast {place} {came}; allow UDP port {port} in both directions",
         interface = interface,
         port = port,
     )

@@ -76,7 +76,7 @@ pub(super) async fn look(dir: &Path, found: &mut Findings) -> Found {
             None => {
                 let said = says!(
                     "node-off",
-                    "torTalk does not run: messages come in only while it does; `tortalk run`"
+                    "torTalk is not running, so no messages can arrive: start it with `tortalk run`"
                 );
                 found.note(Check::Node, said);
                 return Found::None;
@@ -99,7 +99,7 @@ pub(super) async fn look_at(session: &Session, found: &mut Findings) -> Option<R
         Err(_) => {
             let said = says!(
                 "node-silent",
-                "torTalk does not answer: see whether this machine or its disk is busy"
+                "torTalk is not responding: check whether this computer or its disk is overloaded"
             );
             found.wrong(Check::Node, said);
         }
@@ -127,11 +127,11 @@ async fn ask(session: &Session) -> Result<Running, SessionError> {
 fn tell_of(running: &Running, found: &mut Findings) {
     let status = &running.status;
     let pid = u64::from(status.pid);
-    found.good(Check::Node, says!("node-runs", "runs as process {pid}", pid = pid));
+    found.good(Check::Node, says!("node-runs", "running as process {pid}", pid = pid));
     if running.diagnosis.is_none() || running.safety.is_none() {
         let said = says!(
             "node-older",
-            "it is of an older version, and could not be asked everything: restart it"
+            "an older version is running, so some checks were skipped: restart it"
         );
         found.note(Check::Node, said);
     }
@@ -147,7 +147,7 @@ fn tell_of(running: &Running, found: &mut Findings) {
         Some(failed) => {
             found.wrong(Check::Store, says!("store-fails", "{error}", error = &**failed));
         }
-        None => found.good(Check::Store, says!("store-works", "takes what it is given")),
+        None => found.good(Check::Store, says!("store-works", "writable")),
     }
 }
 
@@ -163,7 +163,7 @@ fn silent(pid: Option<u32>, found: &mut Findings) {
     let who = pid.map_or_else(|| "another process".to_owned(), holder::process);
     let said = says!(
         "profile-in-use",
-        "{who} has this profile open and does not answer: wait until it ends, or end it",
+        "{who} has this profile open and is not responding: wait for it to exit, or stop it",
         who = who,
     );
     found.wrong(Check::Process, said);

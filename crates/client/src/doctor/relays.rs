@@ -12,14 +12,14 @@ pub(super) fn look(settings: &Settings, node: Option<&Running>, found: &mut Find
         if !settings.all_relays().is_empty() {
             let said = says!(
                 "relays-unknown",
-                "how it stands with relays is known while torTalk runs: `tortalk run`"
+                "relay status is available only while torTalk is running: `tortalk run`"
             );
             found.note(Check::Relay, said);
         }
         return;
     };
     for RelayLine { url, state, reason, adopted } in &node.status.relays {
-        let shown = if *adopted { &format!("{url}, of an invite,") } else { url };
+        let shown = if *adopted { &format!("{url} (from an invite)") } else { url };
         let verdict = match state {
             RelayState::Up => Verdict::Good,
             // It is as the person has chosen.

@@ -37,15 +37,18 @@ fn clock(ahead_s: Option<i64>) -> Said {
     match ahead_s.map(i64::signum) {
         Some(1) => says!(
             "tor-clock-ahead",
-            "the clock is {off_ms} ahead, and Tor needs it right: set it",
+            "the system clock is {off_ms} fast, and Tor needs the correct time: set the clock",
             off_ms = off,
         ),
         Some(-1) => says!(
             "tor-clock-behind",
-            "the clock is {off_ms} behind, and Tor needs it right: set it",
+            "the system clock is {off_ms} slow, and Tor needs the correct time: set the clock",
             off_ms = off,
         ),
-        _ => says!("tor-clock", "the clock is wrong, and Tor needs it right: set it"),
+        _ => says!(
+            "tor-clock",
+            "the system clock is wrong, and Tor needs the correct time: set the clock"
+        ),
     }
 }
 
@@ -53,34 +56,38 @@ fn held(tor: &TorLine, held_up: HeldUp) -> Said {
     let name = tor.transport.clone().unwrap_or_default();
     match held_up {
         HeldUp::NoNetwork => {
-            says!("tor-no-network", "Tor finds no network: connect this machine to one")
+            says!(
+                "tor-no-network",
+                "Tor has no network connection: connect this computer to a network"
+            )
         }
         HeldUp::Blocked => says!(
             "tor-blocked",
-            "Tor is not reached from here, perhaps because this network blocks it: get bridges at \
-             {bridges}, write them into settings.toml as `bridges` under [tor], and start torTalk \
-             anew",
+            "Tor cannot connect, possibly because this network blocks it: get bridges from \
+             {bridges}, add them to `bridges` under [tor] in settings.toml, and restart torTalk",
             bridges = BRIDGES,
         ),
         HeldUp::Transport => match install::transport(&name) {
             Some(command) => says!(
                 "tor-transport",
-                "your bridges need the program for {name}, which is missing or fails: `{command}`",
+                "your bridges need the {name} transport program, which is missing or failing: \
+                 `{command}`",
                 name = name,
                 command = command,
             ),
             None => says!(
                 "tor-transport-unknown",
-                "your bridges need the program for {name}, which is missing or fails: install it, \
-                 name it in settings.toml as `transports` under [tor], and start torTalk anew",
+                "your bridges need the {name} transport program, which is missing or failing: \
+                 install it, add it to `transports` under [tor] in settings.toml, and restart \
+                 torTalk",
                 name = name,
             ),
         },
         HeldUp::Unproved => says!(
             "tor-unproved",
-            "nothing was reached yet through the Tor at {socks}, and it does not say whether it \
-             works: add a relay, or let torTalk use its control port (`control` under [tor] in \
-             settings.toml) and start torTalk anew",
+            "no connection through the Tor at {socks} has succeeded yet, and its status is \
+             unknown: add a relay, or give torTalk its control port (`control` under [tor] in \
+             settings.toml) and restart torTalk",
             socks = tor.socks.clone().unwrap_or_default(),
         ),
         _ => unknown(tor),
@@ -97,7 +104,7 @@ fn missed(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Said {
             }
             None => says!(
                 "tor-missing-here",
-                "Tor is not installed: get it at {page}",
+                "Tor is not installed: download it from {page}",
                 page = install::TOR_PAGE,
             ),
         },
@@ -105,20 +112,20 @@ fn missed(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Said {
             let by = by.unwrap_or_else(|| "another program".to_owned());
             says!(
                 "tor-other-program",
-                "what answers at {socks} is {by} and not Tor: end it, or write where Tor is into \
-                 settings.toml as `tor_socks` under [server] and start torTalk anew",
+                "{by} is listening at {socks} instead of Tor: stop it, or set `tor_socks` under \
+                 [server] in settings.toml to Tor's address and restart torTalk",
                 socks = socks,
                 by = by,
             )
         }
         MissingTor::NotRunning => says!(
             "tor-silent",
-            "nothing answers at {socks}, where Tor is to be by settings.toml: start Tor there, or \
-             take out `tor_socks` and start torTalk anew",
+            "nothing is listening at {socks}, the Tor address in settings.toml: start Tor there, \
+             or remove `tor_socks` and restart torTalk",
             socks = socks,
         ),
         MissingTor::FolderInUse => {
-            says!("tor-folder", "another program uses the Tor of this profile: end it",)
+            says!("tor-folder", "another program is using this profile's Tor: stop it",)
         }
         MissingTor::Settings => says!("tor-settings", "{error}", error = error),
         _ => unknown(tor),
@@ -128,10 +135,13 @@ fn missed(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Said {
 fn unknown(tor: &TorLine) -> Said {
     match &tor.said {
         Some(said) => {
-            says!("tor-fails", "Tor does not get on; it says: {error}", error = &**said)
+            says!("tor-fails", "Tor is not making progress; it reports: {error}", error = &**said)
         }
         None => {
-            says!("tor-unknown", "Tor does not work, and this version cannot say why: update it")
+            says!(
+                "tor-unknown",
+                "Tor is not working, and this version cannot tell why: update torTalk"
+            )
         }
     }
 }
@@ -151,13 +161,13 @@ pub(super) fn look(safety: &Safety, found: &mut Findings) {
                 Some(WhichTor::Running) => tor.socks.as_deref().unwrap_or("?"),
                 _ => "started by torTalk",
             };
-            found.good(Check::Tor, says!("tor-works", "works, {how}", how = how));
+            found.good(Check::Tor, says!("tor-works", "working, {how}", how = how));
         }
         TorState::Looking | TorState::Starting if tor.held_up.is_none() => {
             let percent = u64::from(tor.percent.unwrap_or(0));
             let said = says!(
                 "tor-starting",
-                "is getting ready, {percent} %: until then nothing goes through it",
+                "starting, {percent} %: no traffic goes through it until it is ready",
                 percent = percent,
             );
             found.note(Check::Tor, said);
@@ -168,13 +178,13 @@ pub(super) fn look(safety: &Safety, found: &mut Findings) {
         return;
     }
     if tor.state != TorState::Working {
-        let said = says!("safety-on", "Safety is on: what is not on this network is not reached");
+        let said = says!("safety-on", "Safety is on: nothing outside this network is reachable");
         found.note(Check::Safety, said);
     }
     for network in safety.networks.iter().filter(|network| !network.trusted) {
         let said = says!(
             "network-not-trusted",
-            "Safety is on, so nobody is looked for on {interface}: if you trust this network, \
+            "Safety is on, so discovery is disabled on {interface}: if you trust this network, run \
              `tortalk safety trust {interface}`",
             interface = &*network.interface,
         );
@@ -183,8 +193,8 @@ pub(super) fn look(safety: &Safety, found: &mut Findings) {
     for relay in safety.ways.iter().filter(|way| is_behind_a_router(way)) {
         let said = says!(
             "local-relay",
-            "relay {url} is on a local network, and no way through Tor leads there: trust the \
-             network that it is on, or name a relay that is on the internet",
+            "relay {url} is on a local network, which Tor cannot reach: trust that network, or use \
+             a relay on the internet",
             url = &*relay.name,
         );
         found.wrong(Check::Relay, said);
@@ -242,10 +252,13 @@ mod tests {
     #[test]
     fn what_keeps_tor_is_said_with_what_to_do() {
         let clock = |seconds| line(&TorLine { clock_ahead_s: seconds, ..starting(HeldUp::Clock) });
-        assert_eq!(clock(Some(7200)), "the clock is 2 hours ahead, and Tor needs it right: set it");
-        assert!(clock(Some(-172_800)).starts_with("the clock is 2 days behind"));
-        assert!(clock(None).starts_with("the clock is wrong"));
-        assert!(clock(Some(i64::MIN)).contains("days behind"));
+        assert_eq!(
+            clock(Some(7200)),
+            "the system clock is 2 hours fast, and Tor needs the correct time: set the clock"
+        );
+        assert!(clock(Some(-172_800)).starts_with("the system clock is 2 days slow"));
+        assert!(clock(None).starts_with("the system clock is wrong"));
+        assert!(clock(Some(i64::MIN)).contains("days slow"));
         assert!(line(&starting(HeldUp::Blocked)).contains("`bridges` under [tor]"));
         assert!(line(&missing(MissingTor::NotTor)).contains("another program and not Tor"));
         assert!(line(&missing(MissingTor::NotRunning)).contains("at 127.0.0.1:1"));

@@ -70,16 +70,16 @@ pub fn stand(safety: &Safety) -> Stand {
 impl fmt::Display for Stand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Off => f.write_str("off: relays see where you are"),
-            Self::TurningOn => f.write_str(
-                "not on yet: connections that could show where you are get closed first",
-            ),
-            Self::TurningOff => f.write_str("still on, and being switched off"),
+            Self::Off => f.write_str("off: relays see your IP address"),
+            Self::TurningOn => {
+                f.write_str("not on yet: closing connections that could reveal your IP address")
+            }
+            Self::TurningOff => f.write_str("still on, and turning off"),
             Self::GettingReady { percent, reach } => {
                 write!(f, "on, and {reach} until Tor is ready ({percent} %)")
             }
-            Self::On => f.write_str("on: relays do not see where you are"),
-            Self::CutOff(reach) => write!(f, "on, and {reach}: Tor does not work"),
+            Self::On => f.write_str("on: relays do not see your IP address"),
+            Self::CutOff(reach) => write!(f, "on, and {reach}: Tor is not working"),
         }
     }
 }
@@ -119,27 +119,27 @@ pub fn warning(safety: &Safety) -> Option<String> {
 pub fn tor(tor: &TorLine) -> String {
     let percent = tor.percent.unwrap_or(0);
     match (tor.state, tor.which) {
-        (TorState::Off, _) => "is not used".to_owned(),
-        (TorState::Looking, _) => "is being looked for".to_owned(),
-        (TorState::Starting, _) => format!("is getting ready, {percent} %"),
+        (TorState::Off, _) => "not in use".to_owned(),
+        (TorState::Looking, _) => "searching for Tor".to_owned(),
+        (TorState::Starting, _) => format!("starting, {percent} %"),
         (TorState::Working, Some(WhichTor::Running)) => {
             let at = text::one_line(tor.socks.as_deref().unwrap_or("?"));
-            format!("works, the one at {at}")
+            format!("working, at {at}")
         }
-        (TorState::Working, _) => "works, started by torTalk".to_owned(),
-        _ => "does not work".to_owned(),
+        (TorState::Working, _) => "working, started by torTalk".to_owned(),
+        _ => "not working".to_owned(),
     }
 }
 
 /// Which way a connection goes, behind the name of whom it is with.
 pub fn way(line: &WayLine) -> String {
     let way = match (line.way, line.what) {
-        (Way::Onion, _) => "through Tor, hidden on both sides",
+        (Way::Onion, _) => "through Tor, with both ends hidden",
         (Way::Tor, _) => "through Tor",
         (Way::Network, _) => "over the local network",
-        (Way::Direct, WayTo::Relay) => "over the open internet: it sees where you are",
-        (Way::Direct, _) => "over the open internet: they see where you are",
-        _ => "on a way that this version cannot name",
+        (Way::Direct, WayTo::Relay) => "over the open internet: it sees your IP address",
+        (Way::Direct, _) => "over the open internet: they see your IP address",
+        _ => "over a route that this version does not recognise",
     };
     if line.up { way.to_owned() } else { format!("not connected; {way}") }
 }
@@ -147,12 +147,15 @@ pub fn way(line: &WayLine) -> String {
 /// Whether contacts reach one without a relay, where there is something to say.
 pub fn service(safety: &Safety) -> Option<&'static str> {
     match safety.onion_service {
-        OnionServiceState::Up => Some("reach you through Tor, without a relay"),
-        OnionServiceState::Announcing => Some("reach you through Tor soon, without a relay"),
-        // Such a Tor lets others use it for no more.
-        _ if safety.on && safety.tor.control == Some(false) => {
-            Some("reach you through relays alone, because this Tor offers no more")
+        OnionServiceState::Up => Some("can reach you through Tor, without a relay"),
+        OnionServiceState::Announcing => {
+            Some("will soon be able to reach you through Tor, without a relay")
         }
+        // Such a Tor lets others use it for no more.
+        _ if safety.on && safety.tor.control == Some(false) => Some(
+            "can reach you only through relays, because this Tor does not let torTalk create an \
+             onion service",
+        ),
         _ => None,
     }
 }
@@ -212,6 +215,6 @@ mod tests {
         let line = |what, way, up| super::way(&WayLine { what, name: String::new(), way, up });
         assert_eq!(line(WayTo::Relay, Way::Tor, true), "through Tor");
         assert_eq!(line(WayTo::Relay, Way::Tor, false), "not connected; through Tor");
-        assert!(line(WayTo::Contact, Way::Direct, true).ends_with("they see where you are"));
+        assert!(line(WayTo::Contact, Way::Direct, true).ends_with("they see your IP address"));
     }
 }

@@ -1,4 +1,4 @@
-//! The lines with which a new file shows each key: `# mdns = true   # find others by mDNS`.
+//! The lines with which a new file shows each key: `# mdns = true   # discover peers with mDNS`.
 //!
 //! A value that is set takes the place of such a line and keeps its comment, so that no key
 //! stands there twice. Lines that somebody has changed are theirs, and stay.
@@ -9,6 +9,9 @@ use super::line_end;
 use crate::TEMPLATE;
 use crate::document::section_spans;
 
+/// The current template, and an earlier wording of it that existing profiles still contain.
+const TEMPLATES: [&str; 2] = [TEMPLATE, include_str!("earlier_template.toml")];
+
 /// The text with a value in place of the line that showed its key; `None` without such a line.
 pub(super) fn filled_in(
     old: &str,
@@ -17,8 +20,6 @@ pub(super) fn filled_in(
     key: &str,
     written: &str,
 ) -> Option<String> {
-    let example = example(section, key)?;
-    let comment = comment(example)?;
     let (header, _) = section_spans(table, section)?;
     if !old[header.start..].starts_with('[') {
         return None; // Written as `network.mdns = true`.
@@ -28,7 +29,8 @@ pub(super) fn filled_in(
         let end = line_end(old, at);
         let line = &old[at..end];
         let text = line.trim_end_matches(['\r', '\n']);
-        if text == example {
+        if let Some(example) = examples(section, key).find(|example| *example == text) {
+            let comment = comment(example)?;
             let ending = &line[text.len()..];
             let new = format!("{key} = {written}{comment}{ending}");
             return Some(format!("{}{new}{}", &old[..at], &old[end..]));
@@ -43,12 +45,17 @@ pub(super) fn filled_in(
 
 /// The line that showed a key, where this comment is its own.
 pub(super) fn with_comment(section: &str, key: &str, said: &str) -> Option<&'static str> {
-    example(section, key).filter(|example| comment(example).is_some_and(|own| own.trim() == said))
+    examples(section, key).find(|example| comment(example).is_some_and(|own| own.trim() == said))
 }
 
-fn example(section: &str, key: &str) -> Option<&'static str> {
-    let header = TEMPLATE.find(&format!("\n[{section}]\n"))? + 1;
-    let lines = TEMPLATE[header..].lines().skip(1).take_while(|line| !line.starts_with('['));
+/// The example line for a key in each template.
+fn examples(section: &str, key: &str) -> impl Iterator<Item = &'static str> {
+    TEMPLATES.into_iter().filter_map(move |template| example(template, section, key))
+}
+
+fn example(template: &'static str, section: &str, key: &str) -> Option<&'static str> {
+    let header = template.find(&format!("\n[{section}]\n"))? + 1;
+    let lines = template[header..].lines().skip(1).take_while(|line| !line.starts_with('['));
     let shows = |line: &&str| {
         let name = line.strip_prefix("# ").and_then(|line| line.split_once(" = "));
         name.is_some_and(|(name, _)| name == key)

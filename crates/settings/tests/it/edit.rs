@@ -162,6 +162,14 @@ fn the_template_takes_every_value() {
 }
 
 #[test]
+fn example_lines_with_the_earlier_comments_are_filled_in_and_restored() {
+    let before = "[network]\n# mdns = true                    # find others by mDNS\n";
+    let set = after(before, "network", "mdns", &Value::Flag(false)).unwrap();
+    assert_eq!(set, "[network]\nmdns = false                    # find others by mDNS\n");
+    assert_eq!(reset(&set, "network", "mdns").as_deref(), Ok(before));
+}
+
+#[test]
 fn trusted_networks_come_and_go_and_the_rest_stays() {
     let networks = |count: u8| -> Value {
         Value::List((0..count).map(|i| format!("wlan0 02:00:00:00:00:{:02x}", i + 1)).collect())
@@ -271,8 +279,8 @@ fn a_form_that_cannot_be_edited_is_left_alone() {
         let error = after(before, "network", "tcp_port", &Value::Number(5001)).unwrap_err();
         assert_eq!(
             error.to_string(),
-            "settings.toml: [network] is written in a form that cannot be edited: \
-             set `tcp_port` by hand"
+            "settings.toml: [network] uses a syntax that cannot be edited automatically: set \
+             `tcp_port` by hand"
         );
     }
 }
@@ -347,7 +355,7 @@ fn a_disk_that_cannot_be_written_keeps_the_file() {
     for (result, reason) in [(full, "no storage space"), (read_only, "read-only filesystem")] {
         let line = result.unwrap_err().to_string();
         assert!(
-            line.contains("settings.toml: cannot be written") && line.contains(reason),
+            line.contains("settings.toml: cannot write the file") && line.contains(reason),
             "{line}"
         );
     }
@@ -518,8 +526,8 @@ fn a_relay_that_the_settings_would_refuse_is_not_added() {
     for (before, url, part) in [
         (one, "a:2", "line 5: `url` in [[relays]] must be an address such as"),
         (one, "https://a\"\ninsecure = true", "must be an address such as"),
-        (one, "http://192.0.2.1:1", "line 4: `url` in [[relays]] is without TLS"),
-        (one, "https://a:1", "line 4: this relay stands above already"),
+        (one, "http://192.0.2.1:1", "line 4: `url` in [[relays]] does not use TLS"),
+        (one, "https://a:1", "line 4: duplicate relay"),
         (&four, "https://b:1", "more than 4 relays"),
     ] {
         let error = with_relay(before, url, false).unwrap_err().to_string();

@@ -51,15 +51,17 @@ const TABLE: &[(&str, &str)] = &[
     ("[[relay]]", "settings.toml line 1: unknown section [relay]; did you mean [[relays]]?"),
     (
         "\n[relays]\nurl = \"https://a\"",
-        "settings.toml line 2: relays are a list: write [[relays]] on a line of its own above each",
+        "settings.toml line 2: relays must be a list: write [[relays]] on its own line above each \
+         relay",
     ),
     (
         "relays = [1]",
-        "settings.toml line 1: relays are a list: write [[relays]] on a line of its own above each",
+        "settings.toml line 1: relays must be a list: write [[relays]] on its own line above each \
+         relay",
     ),
     (
         "[[relays]]\nkey = 1",
-        "settings.toml line 1: `url` is missing in [[relays]]; say where the relay is",
+        "settings.toml line 1: `url` is missing in [[relays]]; add the relay's address",
     ),
     (
         "[[relays]]\nurl = \"https://a/b\"",
@@ -68,28 +70,28 @@ const TABLE: &[(&str, &str)] = &[
     ),
     (
         "[[relays]]\nurl = \"https://a\"\nkey = \"12\"",
-        "settings.toml line 3: `key` in [[relays]] must be the 64 hexadecimal digits that the \
-         relay shows as its key, not \"12\"",
+        "settings.toml line 3: `key` in [[relays]] must be the relay's key of 64 hexadecimal \
+         digits, not \"12\"",
     ),
     (
         "[[relays]]\nurl = \"https://a\"\n[[relays]]\nurl = \"http://b\"",
-        "settings.toml line 3: `url` in [[relays]] is without TLS: write https://, or add \
-         `insecure = true` if others may listen",
+        "settings.toml line 3: `url` in [[relays]] does not use TLS: use https://, or add \
+         `insecure = true` to allow an unencrypted connection",
     ),
     (
         "[[relays]]\nurl = \"https://a\"\n[[relays]]\nurl = \"https://A:443/\"",
-        "settings.toml line 3: this relay stands above already; leave one of them out",
+        "settings.toml line 3: duplicate relay; remove one of the entries",
     ),
     (
         "[[relays]]\nurl=\"https://a\"\n[[relays]]\nurl=\"https://b\"\n[[relays]]\n\
          url=\"https://c\"\n[[relays]]\nurl=\"https://d\"\n[[relays]]\nurl=\"https://e\"",
-        "settings.toml line 9: more than 4 relays; leave some out",
+        "settings.toml line 9: more than 4 relays; remove some",
     ),
     // The one of [server] is the first of them.
     (
         "[server]\nurl=\"https://s\"\n[[relays]]\nurl=\"https://a\"\n[[relays]]\n\
          url=\"https://b\"\n[[relays]]\nurl=\"https://c\"\n[[relays]]\nurl=\"https://d\"",
-        "settings.toml line 9: more than 4 relays; leave some out",
+        "settings.toml line 9: more than 4 relays; remove some",
     ),
     ("\n[proxy]", "settings.toml line 2: unknown section [proxy]"),
     ("[[peers]]", "settings.toml line 1: unknown section [peers]"),
@@ -103,9 +105,9 @@ const TABLE: &[(&str, &str)] = &[
     ),
     (
         "username = \"Alice\"\n",
-        "settings.toml line 1: `username` stands outside of a section; it belongs in [user]",
+        "settings.toml line 1: `username` is outside any section; it belongs in [user]",
     ),
-    ("colour = 1", "settings.toml line 1: `colour` stands outside of a section"),
+    ("colour = 1", "settings.toml line 1: `colour` is outside any section"),
     // The first of several.
     (
         "[user]\nusername = true\n[messages]\nreceits = 1\n[identity]\npath = 1",
@@ -116,19 +118,19 @@ const TABLE: &[(&str, &str)] = &[
     ("[network]\ntcp_port 5000", "settings.toml line 2: key with no value, expected `=`"),
     (
         "[user]\nusername = Alice Smith # me",
-        "settings.toml line 2: text stands in straight quotes: write \"Alice Smith\"",
+        "settings.toml line 2: strings need straight quotes: write \"Alice Smith\"",
     ),
     (
         "[network]\nvisibility = nobody",
-        "settings.toml line 2: text stands in straight quotes: write \"nobody\"",
+        "settings.toml line 2: strings need straight quotes: write \"nobody\"",
     ),
     (
         "[network]\ninterfaces = [\"lo\", wlan0]",
-        "settings.toml line 2: text stands in straight quotes: write \"wlan0\"",
+        "settings.toml line 2: strings need straight quotes: write \"wlan0\"",
     ),
     (
         "[network]\nvisibility = “contacts”",
-        "settings.toml line 2: text stands in straight quotes: write \"contacts\"",
+        "settings.toml line 2: strings need straight quotes: write \"contacts\"",
     ),
     ("[server]\nsafety_mode = True", "settings.toml line 2: write `true`, not `True`"),
     ("[user]\n[user]", "settings.toml line 2: duplicate key"),
@@ -200,12 +202,12 @@ const TABLE: &[(&str, &str)] = &[
     (
         "[network]\ntrusted = [\"wlan0\"]",
         "settings.toml line 2: `trusted` in [network] must be a list of interfaces with their \
-         router such as [\"wlan0 00:11:22:33:44:55\"], not [wlan0]",
+         router's MAC address, such as [\"wlan0 00:11:22:33:44:55\"], not [wlan0]",
     ),
     (
         "[network]\ntrusted = [\"eth0 192.168.1.0/24\"]",
         "settings.toml line 2: `trusted` in [network] must be a list of interfaces with their \
-         router such as [\"wlan0 00:11:22:33:44:55\"], not [eth0 192.168.1.0/24]",
+         router's MAC address, such as [\"wlan0 00:11:22:33:44:55\"], not [eth0 192.168.1.0/24]",
     ),
     (
         "[server]\nurl = \"relay.example\"",
@@ -233,13 +235,13 @@ const TABLE: &[(&str, &str)] = &[
     ),
     (
         "[identity]\npath = \"~/identity.bin\"",
-        "settings.toml line 2: `path` in [identity] must be a path, absolute or from the profile \
-         folder on (`~` is not expanded), not \"~/identity.bin\"",
+        "settings.toml line 2: `path` in [identity] must be an absolute path or one relative to \
+         the profile folder (`~` is not expanded), not \"~/identity.bin\"",
     ),
     (
         "[storage]\npath = \"\"",
-        "settings.toml line 2: `path` in [storage] must be a path, absolute or from the profile \
-         folder on (`~` is not expanded), not \"\"",
+        "settings.toml line 2: `path` in [storage] must be an absolute path or one relative to the \
+         profile folder (`~` is not expanded), not \"\"",
     ),
 ];
 

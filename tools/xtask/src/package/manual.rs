@@ -12,7 +12,7 @@ use crate::report::Outcome;
 const COLUMNS: &str = "1000";
 
 /// What the help of each command repeats: a heading, and all of the options of many.
-const EVERY: &str = "Options of every command";
+const EVERY: &str = "Global options";
 const HELP: &str = "-h, --help  Print help";
 
 /// From here on, a line goes on with what was said of a term.

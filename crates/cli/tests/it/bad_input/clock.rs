@@ -75,9 +75,10 @@ fn doctor_finds_a_clock_that_is_behind() {
     let Some(liar) = liar(home.path()) else { return };
     let profile = home.profile("p");
     let looks = run(&profile, &liar, -YEAR_S, &["doctor"]);
-    let first = "the clock is 365 days behind what was stored here: see whether it is right";
+    let first =
+        "the system clock is 365 days behind the newest data in this profile: check the clock";
     // A clock before this program's first day is wrong beyond doubt.
-    let doubtless = looks.stdout.contains("which is long ago: set it right");
+    let doubtless = looks.stdout.contains("the system clock is far in the past (");
     assert_eq!(looks.code, Some(1));
     assert!(doubtless || looks.stdout.lines().next() == Some(first), "{}", looks.stdout);
 }

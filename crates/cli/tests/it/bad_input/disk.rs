@@ -43,7 +43,7 @@ fn a_full_disk() {
     let looks = profile.run(&["doctor"]);
     assert_eq!(looks.code, Some(1));
     assert!(
-        looks.stdout.contains("is full, only 0 MiB are free: free some space"),
+        looks.stdout.contains("is full, with only 0 MiB left: free some space"),
         "{}",
         looks.stdout
     );

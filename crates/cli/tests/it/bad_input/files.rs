@@ -95,7 +95,7 @@ fn settings() {
                 "missing",
                 Damage::Remove,
                 3,
-                "{dir}/settings.toml: no such file; an empty one stands for all defaults",
+                "{dir}/settings.toml: no such file; create an empty one to use the defaults",
             ),
         ],
     );
@@ -217,28 +217,28 @@ fn passphrase() {
         (
             "wrong",
             &["status", "--passphrase-file", "wrong"][..],
-            "{dir}/identity.bin: the passphrase is wrong: try again",
+            "{dir}/identity.bin: wrong passphrase: try again",
         ),
         (
             "missing",
             &["status"],
-            "there is no terminal to ask for the passphrase: give it with --passphrase-file",
+            "no terminal to prompt for the passphrase: provide it with --passphrase-file",
         ),
         (
             "empty",
             &["status", "--passphrase-file", "empty"],
-            "the passphrase is empty and would protect nothing: give another one",
+            "the passphrase must not be empty: enter another one",
         ),
         (
             "no such file",
             &["status", "--passphrase-file", "nothing"],
-            "nothing: the passphrase cannot be read (No such file or directory (os error 2)): \
-             give another file",
+            "nothing: cannot read the passphrase (No such file or directory (os error 2)): check \
+             the file",
         ),
         (
             "wrong, for a new one",
             &["passphrase", "set", "--passphrase-file", "wrong", "--new-passphrase-file", "right"],
-            "{dir}/identity.bin: the passphrase is wrong: try again",
+            "{dir}/identity.bin: wrong passphrase: try again",
         ),
     ];
     for (what, arguments, line) in rows {

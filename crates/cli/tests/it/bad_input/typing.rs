@@ -140,14 +140,17 @@ fn arguments_that_are_no_text() {
         with(path, arguments).ok();
     }
     assert!(home.path().join(OsStr::from_bytes(b"M\xfcller/settings.toml")).exists());
-    with(&[b"--profile", b"M\xfcller"], &["status"])
-        .fails(64, "--profile M\u{fffd}ller: this is no name; write a path with a slash in it");
-    let help = "is not UTF-8 text: write it anew; see `tortalk send --help`";
+    with(&[b"--profile", b"M\xfcller"], &["status"]).fails(
+        64,
+        "--profile M\u{fffd}ller: not a valid profile name; to give a path, include a slash",
+    );
+    let help = "is not valid UTF-8: type it again; see `tortalk send --help`";
     with(&[b"send", b"M\xfcller"], &["x"]).fails(64, &format!("`M\u{fffd}ller` {help}"));
     let card = with(&[b"--profile", b"./M\xfcller", b"contacts", b"import", b"\xff"], &[]);
     card.fails(
         65,
-        "\u{fffd}: cannot be read (No such file or directory (os error 2)): give another file",
+        "\u{fffd}: cannot read the file (No such file or directory (os error 2)): check the path \
+         and its permissions",
     );
 }
 
@@ -207,7 +210,7 @@ fn people_texts_and_files_that_are_not_usable() {
             "a text that is too large",
             &["send", &bobs[0], &large],
             65,
-            "the text has 70000 bytes; at most 65320 fit in a message: send it in parts",
+            "the message is too long (70000 bytes, limit 65320): send it in parts",
         ),
         (
             "too much for a request",
@@ -259,7 +262,7 @@ fn people_texts_and_files_that_are_not_usable() {
             "no card, and no text",
             &["contacts", "import", "picture"],
             65,
-            "picture: this is not UTF-8 text: give a text file",
+            "picture: not valid UTF-8: provide a text file",
         ),
         (
             "no card",
@@ -271,7 +274,8 @@ fn people_texts_and_files_that_are_not_usable() {
             "no file",
             &["contacts", "import", "nothing"],
             65,
-            "nothing: cannot be read (No such file or directory (os error 2)): give another file",
+            "nothing: cannot read the file (No such file or directory (os error 2)): check the \
+             path and its permissions",
         ),
     ];
     check_all(&profile, rows);

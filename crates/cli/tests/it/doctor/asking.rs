@@ -36,9 +36,9 @@ fn a_file_in_place_of_a_profile() {
     fs::write(&profile.dir, "text").unwrap();
     let looks = profile.run(&["doctor"]);
     let shown = profile.dir.display();
-    let line = format!("{shown}: a profile is a folder, and this is none: give its folder");
+    let line = format!("{shown}: not a folder: specify the profile's folder");
     assert_eq!(first_line(&looks, 1), line);
-    assert_eq!(looks.stdout.matches("WRONG").count(), 1, "{}", looks.stdout);
+    assert_eq!(looks.stdout.matches("ERROR").count(), 1, "{}", looks.stdout);
 }
 
 #[test]
@@ -51,14 +51,14 @@ fn a_profile_with_a_passphrase() {
     profile.run(&["passphrase", "set", "--new-passphrase-file", "right"]).ok();
     profile.has_passphrase("a good passphrase");
     let looks = profile.run(&["doctor"]);
-    let line = "what was looked at looks right, but not the profile, which has a passphrase: give \
-                it with --passphrase-file";
+    let line = "no problems found, but the profile was not checked because it needs a passphrase: \
+                provide it with --passphrase-file";
     assert_eq!(first_line(&looks, 0), line);
     let looks = profile.run(&["doctor", "--passphrase-file", "right"]);
-    assert_eq!(first_line(&looks, 0), "everything looks right");
+    assert_eq!(first_line(&looks, 0), "no problems found");
     let looks = profile.run(&["doctor", "--passphrase-file", "wrong"]);
     let identity = profile.dir.join("identity.bin");
-    let line = format!("{}: the passphrase is wrong: try again", identity.display());
+    let line = format!("{}: wrong passphrase: try again", identity.display());
     assert_eq!(first_line(&looks, 1), line);
 }
 
@@ -86,7 +86,7 @@ fn a_profile_of_somebody_else() {
     rights(home.path(), 0o755);
     let shown = profile.dir.display();
     let line = format!(
-        "{shown}: this profile belongs to another user (number {}): run this as that user, or give \
+        "{shown}: this profile belongs to another user (uid {}): run this as that user, or choose \
          another --profile",
         rustix::process::geteuid().as_raw()
     );
@@ -95,12 +95,12 @@ fn a_profile_of_somebody_else() {
         rights(&profile.dir, mode);
         let looks = doctor();
         assert_eq!(first_line(&looks, 1), line);
-        assert_eq!(looks.stdout.matches("WRONG").count(), 1, "{}", looks.stdout);
+        assert_eq!(looks.stdout.matches("ERROR").count(), 1, "{}", looks.stdout);
     }
     // Their own, and it keeps them out.
     std::os::unix::fs::chown(&profile.dir, Some(65534), Some(65534)).unwrap();
     rights(&profile.dir, 0o000);
-    let line = format!("{shown}: its rights keep you out: chmod 700 '{shown}'");
+    let line = format!("{shown}: permission denied: chmod 700 '{shown}'");
     assert_eq!(first_line(&doctor(), 1), line);
 }
 

@@ -11,7 +11,7 @@ use crate::common::{Home, Outcome, PATIENCE, Profile, Running};
 /// Failed dials, silent neighbours and their retries come together within this.
 const CONVINCED: Duration = Duration::from_secs(90);
 
-pub(crate) const HEALTHY: &str = "everything looks right";
+pub(crate) const HEALTHY: &str = "no problems found";
 
 /// Somebody at a machine.
 pub(crate) struct Person<'h> {
@@ -81,7 +81,7 @@ pub(crate) fn says(looks: &Outcome, line: &str) {
     assert_eq!(looks.stdout.lines().next(), Some(line), "{}", looks.stdout);
     let code = if line == HEALTHY { 0 } else { 1 };
     assert_eq!((looks.code, &*looks.stderr), (Some(code), ""), "{}", looks.stdout);
-    assert_eq!(looks.stdout.contains("  WRONG "), line != HEALTHY, "{}", looks.stdout);
+    assert_eq!(looks.stdout.contains("  ERROR "), line != HEALTHY, "{}", looks.stdout);
 }
 
 /// Alice and Bob are contacts on one network.

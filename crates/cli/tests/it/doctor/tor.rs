@@ -34,7 +34,9 @@ fn no_tor_and_another_program_in_its_place() {
     let command = tortalk_node::install::tor();
     let line = match command {
         Some(command) => first_line("no Tor", &[("command", command)]),
-        None => format!("Tor is not installed: get it at {}", tortalk_node::install::TOR_PAGE),
+        None => {
+            format!("Tor is not installed: download it from {}", tortalk_node::install::TOR_PAGE)
+        }
     };
     alice.comes_to_say(&line);
     node.ask(serde_json::json!({"do": "set_safety", "on": false}));

@@ -17,12 +17,12 @@ fn a_real_tor_is_started_waited_for_and_ended() {
     let mut node = profile.start();
     let said = profile.run(&["safety", "on"]).ok().stdout;
     let lines: Vec<&str> = said.lines().collect();
-    assert_eq!(lines.last(), Some(&"Safety is on: relays do not see where you are"), "{said}");
+    assert_eq!(lines.last(), Some(&"Safety is on: relays do not see your IP address"), "{said}");
     assert!(lines.len() > 2 && lines.iter().any(|line| line.contains(" until Tor is ready (")));
     let said = profile.run(&["safety"]).ok().stdout;
-    assert!(said.contains("\nTor         works, started by torTalk\n"), "{said}");
+    assert!(said.contains("\nTor         working, started by torTalk\n"), "{said}");
     let said = profile.run(&["safety", "off"]).ok().stdout;
-    assert!(said.ends_with("Safety is off: relays see where you are\n"), "{said}");
+    assert!(said.ends_with("Safety is off: relays see your IP address\n"), "{said}");
     let safety = |what: &str, on: bool, tor: &str| {
         node.line(what, |line| {
             line["event"] == "safety" && line["on"] == on && line["tor"]["state"] == tor

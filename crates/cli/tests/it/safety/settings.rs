@@ -55,7 +55,7 @@ fn bridges_with_tor_socks_connect_nowhere_and_every_view_says_why() {
     let socks = SocksPort::new();
     profile.settings(&format!("{}{BRIDGES}", socks.setting()));
     let reported_once = || {
-        assert_eq!(doctor_fails_with(&profile, CONFLICT).stdout.matches("WRONG").count(), 1);
+        assert_eq!(doctor_fails_with(&profile, CONFLICT).stdout.matches("ERROR").count(), 1);
         for command in ["safety", "status"] {
             let said = profile.run(&[command]).ok().stdout;
             assert_eq!(said.matches(CONFLICT).count(), 1, "{said}");
@@ -75,7 +75,7 @@ fn bridges_with_tor_socks_connect_nowhere_and_every_view_says_why() {
     profile.settings(&socks.setting());
     drop(socks);
     let outcome = profile.run(&["safety", "on", "--wait", "20"]);
-    assert!(outcome.stderr.contains("nothing answers at 127.0.0.1:"), "{outcome:?}");
+    assert!(outcome.stderr.contains("nothing is listening at 127.0.0.1:"), "{outcome:?}");
     assert_eq!(node.stop(), Some(0));
 }
 

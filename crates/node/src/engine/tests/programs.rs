@@ -148,9 +148,12 @@ fn what_the_settings_refuse_changes_nothing() {
     let relay = |url: &str| Request::AddRelay { url: url.to_owned(), insecure: false };
     for (request, part) in [
         (relay("relay.example"), "must be an address such as"),
-        (relay("http://192.0.2.1"), "without TLS"),
+        (relay("http://192.0.2.1"), "does not use TLS"),
         (relay(&format!("http://{}.onion", "a".repeat(55) + "d")), "a letter in it is wrong"),
-        (Request::RemoveRelay { url: "https://relay.example".into() }, "there is no relay"),
+        (
+            Request::RemoveRelay { url: "https://relay.example".into() },
+            "no relay https://relay.example is configured",
+        ),
     ] {
         let refused = bench.ask(request).unwrap_err();
         assert_eq!(refused.kind, ErrorKind::BadSetting);
