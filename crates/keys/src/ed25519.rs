@@ -44,7 +44,7 @@ impl fmt::Debug for Signature {
 #[non_exhaustive]
 pub enum KeyError {
     /// No point of the curve has this encoding.
-    #[error("the key is no point of the curve")]
+    #[error("the key is not a point on the curve")]
     NoPoint,
     /// A point of the curve, in an encoding that is not its canonical one.
     #[error("the key's encoding is not canonical")]

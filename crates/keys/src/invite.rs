@@ -32,41 +32,41 @@ const CHECKSUM_BYTES: usize = 4;
 #[non_exhaustive]
 pub enum InviteError {
     /// Text that does not begin with `mesh:` (IDN-16).
-    #[error("this is no torTalk address: an address begins with `mesh:`; copy it again whole")]
+    #[error("not a torTalk invite: an invite starts with `mesh:`; copy the whole invite again")]
     NotAnAddress,
     /// Text of more than 4,096 bytes (IDN-15).
-    #[error("this is far too long for a torTalk address; copy the address alone")]
+    #[error("too long to be a torTalk invite; copy only the invite")]
     TextTooLong,
     /// A character that no address has (IDN-17).
-    #[error("the address has a typing error: no address contains `{0}`; copy it again whole")]
+    #[error("the invite has a typo: `{0}` is not a valid character; copy the whole invite again")]
     Character(char),
     /// The text is not whole: its end is missing.
-    #[error("the end of the address is missing; copy it again whole")]
+    #[error("the end of the invite is missing; copy the whole invite again")]
     Truncated,
     /// The checksum does not match (IDN-18).
-    #[error("the address has a typing error: its checksum does not match; copy it again whole")]
+    #[error("the invite has a typo: its checksum does not match; copy the whole invite again")]
     Checksum,
     /// A whole address with something behind it.
-    #[error("there is something behind the end of the address; copy the address alone")]
+    #[error("there is extra text after the invite; copy only the invite")]
     Trailing,
     /// A text with more than one invite in it.
-    #[error("there are two different torTalk addresses in this text; give one of them alone")]
+    #[error("this text contains two different torTalk invites; give only one")]
     Several,
     /// A layout that this version does not know, with a checksum that matches
     /// (IDN-19).
-    #[error("the address was made by a newer torTalk (layout {0}); update this one to use it")]
+    #[error("the invite was created by a newer torTalk (layout {0}); update torTalk to use it")]
     NewerLayout(u8),
     /// More than 250 bytes, with a checksum that matches (IDN-20).
-    #[error("the address is {0} bytes long, at most 250: it was made wrongly; ask for a new one")]
+    #[error("the invite is malformed ({0} bytes, limit 250); ask for a new one")]
     TooLong(usize),
     /// The checksum matches but the bytes are not the layout.
-    #[error("the address was made wrongly ({0}); ask for a new one")]
+    #[error("the invite is malformed ({0}); ask for a new one")]
     Layout(#[from] LayoutError),
     /// One of its keys is no key (IDN-01).
-    #[error("the address was made wrongly ({0}); ask for a new one")]
+    #[error("the invite is malformed ({0}); ask for a new one")]
     Key(#[from] KeyError),
     /// One of its relays is not well-formed.
-    #[error("the address was made wrongly ({0}); ask for a new one")]
+    #[error("the invite is malformed ({0}); ask for a new one")]
     Relay(RelayError),
 }
 

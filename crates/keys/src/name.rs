@@ -7,13 +7,14 @@ use tortalk_model::limits::NAME_BYTES_MAX;
 #[non_exhaustive]
 pub enum NameError {
     /// More than 64 bytes in UTF-8 (IDN-34).
-    #[error("the name is {0} bytes long, at most {max}", max = NAME_BYTES_MAX)]
+    #[error("the name is too long ({0} bytes, limit {max})", max = NAME_BYTES_MAX)]
     TooLong(usize),
     /// Bytes that are not UTF-8 (IDN-35).
-    #[error("the name is not UTF-8 text")]
+    #[error("the name is not valid UTF-8")]
     NotUtf8,
     /// A character that is invisible or moves others (IDN-36).
-    #[error("the name contains U+{:04X}, which is not shown or moves what is", u32::from(*.0))]
+    #[error("the name contains U+{:04X}, an invisible or text-reordering \
+             character", u32::from(*.0))]
     Forbidden(char),
 }
 
@@ -163,7 +164,7 @@ mod tests {
         }
         assert_eq!(
             NameError::Forbidden('\u{202e}').to_string(),
-            "the name contains U+202E, which is not shown or moves what is"
+            "the name contains U+202E, an invisible or text-reordering character"
         );
     }
 }

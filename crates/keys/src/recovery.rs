@@ -58,19 +58,19 @@ pub struct Statement {
 #[non_exhaustive]
 pub enum StatementError {
     /// The bytes are not the layout.
-    #[error("no statement: {0}")]
+    #[error("malformed statement: {0}")]
     Layout(#[from] LayoutError),
     /// A layout number that this version does not know.
-    #[error("layout {0} of a statement is not known")]
+    #[error("unknown statement layout {0}")]
     UnknownLayout(u8),
     /// An identity in it is none.
-    #[error("an identity of the statement: {0}")]
+    #[error("invalid identity in the statement: {0}")]
     Key(#[from] KeyError),
     /// An identity cannot take its own place.
-    #[error("the statement leads back to where it begins")]
+    #[error("the statement names an identity as its own successor")]
     Itself,
     /// A recovery hash, and nobody whose it is.
-    #[error("the statement has a recovery hash without an heir")]
+    #[error("the statement has a recovery hash but no successor")]
     HashOfNobody,
 }
 

@@ -27,11 +27,11 @@ pub enum RelayError {
     #[error("{0}")]
     Layout(#[from] LayoutError),
     /// A kind of address that this version does not know (IDN-21).
-    #[error("a relay's address is of the unknown kind {0}")]
+    #[error("unknown relay address kind {0}")]
     UnknownKind(u8),
     /// A host that is empty or has other bytes than names and IP addresses have
     /// (IDN-22).
-    #[error("a relay's host name is not well-formed")]
+    #[error("malformed relay host name")]
     Host,
     /// An onion name written as a host name (IDN-23).
     #[error("a relay's onion address is written as a host name")]
@@ -43,7 +43,7 @@ pub enum RelayError {
     #[error("a relay's port is 0")]
     Port,
     /// The relay key is no key (IDN-01).
-    #[error("a relay's key: {0}")]
+    #[error("invalid relay key: {0}")]
     Key(#[from] KeyError),
 }
 

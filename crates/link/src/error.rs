@@ -22,29 +22,29 @@ pub enum LinkError {
     },
     /// Whoever is there is none of the contacts to whom alone we say who we are, or does not
     /// let them see it. We have said nothing.
-    #[error("no contact shows that it is there")]
+    #[error("the peer did not identify itself as a contact")]
     Unrecognised,
     /// The other end is this very node.
     #[error("the other end is this node")]
     SelfDial,
     /// The peer broke a rule of the link.
-    #[error("the peer broke the protocol: {0}")]
+    #[error("protocol violation by the peer: {0}")]
     Peer(#[from] PeerFault),
     /// The peer broke the framing.
-    #[error("the peer broke the framing: {0}")]
+    #[error("framing error from the peer: {0}")]
     Frame(#[from] FrameError),
     /// The two sides were not both authenticated in time.
-    #[error("not authenticated in time")]
+    #[error("authentication timed out")]
     Timeout,
     /// Nothing was received for too long.
-    #[error("the peer is silent")]
+    #[error("the peer timed out")]
     Dead,
     /// The link is as old as it may be. It still works: send a `Bye`, write the
     /// output, then close. Reported once.
-    #[error("the link is old")]
+    #[error("the link has reached its maximum age")]
     Aged,
     /// The link had ended before this call.
-    #[error("the link has ended")]
+    #[error("the link is closed")]
     Closed,
 }
 
@@ -56,27 +56,27 @@ pub enum PeerFault {
     #[error("too many bytes before authentication")]
     Budget,
     /// A record that is empty or shorter than its tag (LNK-25).
-    #[error("a record of {0} bytes")]
+    #[error("invalid record length ({0} bytes)")]
     RecordLength(usize),
     /// A record that was not encrypted by the peer, in this order (LNK-26).
-    #[error("a record does not decrypt")]
+    #[error("cannot decrypt a record")]
     Record,
     /// A first record that is not exactly one `Auth` frame (LNK-27).
-    #[error("the first record is not one Auth frame")]
+    #[error("the first record is not a single Auth frame")]
     NotAuth,
     /// An identity that is no valid key (LNK-28).
-    #[error("the identity is no valid key")]
+    #[error("the identity is not a valid key")]
     Identity,
     /// A signature that does not prove the identity for this link (LNK-29).
-    #[error("the signature does not prove the identity")]
+    #[error("the signature does not match the identity")]
     Signature,
     /// A version that is not the chosen one (LNK-30).
-    #[error("version {0} was not agreed on")]
+    #[error("version {0} was not negotiated")]
     Version(u16),
     /// Bytes before both sides were through (LNK-32).
-    #[error("bytes before authentication was through")]
+    #[error("data received before authentication completed")]
     Early,
     /// A second `Auth` (LNK-33).
-    #[error("a second Auth")]
+    #[error("unexpected second Auth frame")]
     SecondAuth,
 }

@@ -220,7 +220,7 @@ impl Link {
     /// `Auth` is the link's own and is not queued either.
     pub fn send(&mut self, frame: &Frame) {
         let own = matches!(frame, Frame::Auth(_));
-        debug_assert!(!own, "Auth is the link's own frame");
+        debug_assert!(!own, "only the link itself may send Auth");
         // req: LNK-14
         if self.said_bye || own || matches!(self.phase, Phase::Closed) {
             return;

@@ -224,7 +224,7 @@ fn broken_frames_end_the_link_with_a_word_and_spare_what_came_before() {
     }
     let (result, before, last) = says(&[0, 0, 0, 4, 0x80, 0x24, 0x0a, 0]);
     let error = result.expect_err("an Ack without an id").to_string();
-    assert_eq!(error, "the peer broke the framing: Ack.result: the value 0 is not allowed");
+    assert_eq!(error, "framing error from the peer: Ack.result: the value 0 is not allowed");
     assert!(before.is_empty() && last == [bye(ByeReason::Protocol).encode()]);
 }
 

@@ -141,21 +141,19 @@ pub enum Outcome {
 #[non_exhaustive]
 pub enum CommandError {
     /// Nobody of this identity is among the contacts.
-    #[error("this is not a contact yet: add them first")]
+    #[error("this person is not a contact yet: add them first")]
     NotAContact,
     /// The identity is our own.
-    #[error("this is your own address")]
+    #[error("this is your own identity")]
     Yourself,
     /// The contact is blocked.
     #[error("this contact is blocked: unblock them first")]
     Blocked,
     /// The identity is nobody's any more: its recovery key has said so.
-    #[error(
-        "this address is not used any more: it was lost or stolen, and its owner has given it up"
-    )]
+    #[error("this identity has been revoked by its owner because it was lost or stolen")]
     GivenUp,
     /// Text over the limit.
-    #[error("the text has {len} bytes; at most {limit} fit in a message: send it in parts")]
+    #[error("the message is too long ({len} bytes, limit {limit}): send it in parts")]
     TextTooLong {
         /// Bytes of the text.
         len: usize,
@@ -163,28 +161,28 @@ pub enum CommandError {
         limit: usize,
     },
     /// Text without a character.
-    #[error("the text is empty")]
+    #[error("the message is empty")]
     TextEmpty,
     /// A name that is no name.
     #[error("{0}")]
     Name(#[from] NameError),
     /// A contact's name may not be empty.
-    #[error("a contact needs a name: give one")]
+    #[error("the contact name is empty: enter a name")]
     NameEmpty,
     /// The bytes are no card, or its signature does not hold.
     #[error("the file is not a valid contact card: {0}")]
     Card(String),
     /// The card is older than the one at hand.
-    #[error("a newer card of this contact is already here")]
+    #[error("you already have a newer card for this contact")]
     CardOutdated,
     /// The card is dated further ahead than our clock lets it be.
     #[error("this card is dated more than two days ahead of this computer's clock")]
     CardAhead,
     /// Nobody of this identity asks to be a contact.
-    #[error("nobody with this number asks to be your contact")]
+    #[error("no contact request from this torTalk number")]
     NoSuchRequest,
     /// What is said with a request is over its limit.
-    #[error("the text has {len} bytes; at most {limit} fit in a contact request: write less")]
+    #[error("the contact request is too long ({len} bytes, limit {limit}): shorten the text")]
     RequestTooLong {
         /// Bytes of the text.
         len: usize,
@@ -192,7 +190,7 @@ pub enum CommandError {
         limit: usize,
     },
     /// No such message.
-    #[error("there is no such message")]
+    #[error("no such message")]
     NoSuchMessage,
 }
 

@@ -8,13 +8,13 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum LayoutError {
     /// The bytes end inside this field.
-    #[error("the bytes end inside `{0}`")]
+    #[error("unexpected end of input in `{0}`")]
     Truncated(&'static str),
     /// There are bytes after the last field.
-    #[error("{0} bytes after the last field")]
+    #[error("{0} trailing bytes after the last field")]
     Trailing(usize),
     /// A length or count is over its limit.
-    #[error("`{field}` is {found}, at most {limit}")]
+    #[error("`{field}` is too large ({found}, limit {limit})")]
     TooLong {
         /// The field whose length or count it is.
         field: &'static str,

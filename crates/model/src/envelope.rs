@@ -23,16 +23,16 @@ use crate::time::UnixMillis;
 #[non_exhaustive]
 pub enum EnvelopeError {
     /// The bytes are not the layout (ENV-01).
-    #[error("not an envelope: {0}")]
+    #[error("malformed envelope: {0}")]
     Layout(#[from] LayoutError),
     /// A layout number that this version does not know (ENV-02).
-    #[error("envelope layout {0} is not known")]
+    #[error("unknown envelope layout {0}")]
     UnknownLayout(u8),
     /// `expires_at` is not a whole hour (ENV-04).
     #[error("the expiry is not a whole hour")]
     ExpiryNotWholeHour,
     /// Suite 1 with a sealed part that is no bucket (ENV-08).
-    #[error("a sealed part of {0} bytes is no bucket of suite 1")]
+    #[error("the sealed part's size ({0} bytes) is not a bucket of suite 1")]
     NoBucket(usize),
     /// An empty sealed part (ENV-09).
     #[error("the sealed part is empty")]

@@ -3,7 +3,7 @@
 use clap::{Parser, Subcommand};
 use tortalk_relay::program::{Folder, Run};
 
-/// Holds sealed messages and cards for people who are away. It can open neither.
+/// Store and forward encrypted torTalk messages and contact cards, without reading them
 #[derive(Debug, Parser)]
 #[command(name = "tortalk-relay", version, after_help = EXAMPLES)]
 pub(crate) struct Arguments {
@@ -19,19 +19,19 @@ Examples:
   tortalk-relay run --data relay --onion
   tortalk-relay run --data relay --listen 127.0.0.1:0
 
-Exit codes: 0 stopped in order, 1 something failed, 2 wrong arguments.";
+Exit codes: 0 success or clean shutdown, 1 failure, 2 invalid arguments.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Make the relay's folder and key, and print the key's public half
+    /// Create the data directory and key, and print the public key
     Init(Folder),
-    /// Print the public half of the relay's key
+    /// Print the relay's public key
     Key(Folder),
-    /// Serve
+    /// Run the relay
     Run(Box<Run>),
-    /// Print how many mailboxes there are, how many messages wait in them, and their bytes; also
-    /// while the relay runs
+    /// Print the number of mailboxes, and the number and size of stored messages. Also works while
+    /// the relay is running
     Status(Folder),
-    /// Tell clients that a backup was put in the place of the data
+    /// Start a new epoch, which tells clients that the data was restored from a backup
     Restored(Folder),
 }

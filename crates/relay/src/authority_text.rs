@@ -10,10 +10,10 @@ use tortalk_tor::onion_name;
 #[non_exhaustive]
 pub enum AuthorityTextError {
     /// No `host:port`.
-    #[error("not `host:port`, `[IPv6]:port` or `….onion:port`")]
+    #[error("expected `host:port`, `[IPv6]:port` or `….onion:port`")]
     Form,
     /// An onion name that is misspelt, or not of version 3.
-    #[error("no onion service has this name: a letter in it is wrong or missing; copy it again")]
+    #[error("invalid onion address: a character is wrong or missing; copy it again")]
     Onion,
     /// A host or port that no authority has.
     #[error("{0}")]

@@ -421,7 +421,7 @@ impl<'g> Batch<'g> {
 
 /// The mailbox key did not sign the drop (RLY-47).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the card is not signed by its mailbox")]
+#[error("the card is not signed by its mailbox key")]
 pub struct CardError;
 
 /// Checks who put a card.

@@ -28,25 +28,26 @@ const BYTES: usize = 33;
 #[non_exhaustive]
 pub enum KeyFileError {
     /// There is no file.
-    #[error("{}: there is no key: make one with `tortalk-relay init`", path.display())]
+    #[error("{}: no relay key found: create one with `tortalk-relay init`", path.display())]
     Missing {
         /// The file.
         path: PathBuf,
     },
     /// A key is there already.
-    #[error("{}: there is a key already: choose another folder", path.display())]
+    #[error("{}: a relay key already exists: choose another directory", path.display())]
     Exists {
         /// The file.
         path: PathBuf,
     },
     /// Others may read it.
-    #[error("{}: others may read the key: chmod 600 it, or make a new one", path.display())]
+    #[error("{}: the key is readable by other users: chmod 600 it, or create a new \
+             one", path.display())]
     Open {
         /// The file.
         path: PathBuf,
     },
     /// Not what this program writes.
-    #[error("{}: not a relay key of this version: restore the file", path.display())]
+    #[error("{}: not a relay key that this version can read: restore the file", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,

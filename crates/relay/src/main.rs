@@ -3,7 +3,7 @@
 
 // Under the fuzzer hashes stand in for signatures and seals.
 #[cfg(fuzzing)]
-compile_error!("a program for people is never built with cfg(fuzzing)");
+compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
 use std::path::Path;
 use std::process::ExitCode;

@@ -19,7 +19,7 @@ pub(crate) struct Notices(Mutex<BTreeMap<String, MonoMillis>>);
 impl Notices {
     /// The store failed.
     pub(crate) fn failed(&self, error: &impl std::fmt::Display, now: MonoMillis) {
-        let line = format!("the store failed: {error}");
+        let line = format!("storage error: {error}");
         if self.is_new(&line, now) {
             tracing::error!("{line}");
         }
@@ -35,7 +35,7 @@ impl Notices {
     /// Something was done as it ought to be.
     pub(crate) fn works(&self, now: MonoMillis) {
         if self.is_over(now) {
-            tracing::info!("the store works again, and takes what comes");
+            tracing::info!("storage has recovered and is accepting messages again");
         }
     }
 

@@ -38,7 +38,7 @@ pub type Failure = Box<dyn Error>;
 /// Which relay.
 #[derive(Debug, Args)]
 pub struct Folder {
-    /// The relay's folder
+    /// The relay's data directory
     #[arg(long, value_name = "DIR")]
     #[arg(env = "TORTALK_RELAY_DATA", hide_env_values = true)]
     pub data: PathBuf,
@@ -50,63 +50,64 @@ pub struct Run {
     /// Its folder.
     #[command(flatten)]
     pub folder: Folder,
-    /// Where to listen; port 0 is any free one, which is printed. Unset: 127.0.0.1:8443, or
-    /// nowhere with --onion
+    /// Address to listen on. Port 0 picks a free port and prints it [default: 127.0.0.1:8443, or
+    /// none with --onion]
     #[arg(long, value_name = "IP:PORT")]
     #[arg(env = "TORTALK_RELAY_LISTEN", hide_env_values = true)]
     pub listen: Option<SocketAddr>,
-    /// Have an onion service of its own, with a Tor that it starts: people reach it over Tor from
-    /// everywhere, also behind a router, and its address is printed and stays
+    /// Start Tor and serve as an onion service, which is reachable from anywhere, even behind NAT.
+    /// The onion address is printed and stays the same across restarts
     #[arg(long, value_parser = BoolishValueParser::new())]
     #[arg(env = "TORTALK_RELAY_ONION", hide_env_values = true)]
     pub onion: bool,
-    /// An address under which clients dial this relay; several are allowed.
-    /// Unset: the address that it listens on
+    /// Public address that clients use to reach this relay; may be repeated [default: the listen
+    /// address]
     #[arg(long, value_name = "HOST:PORT", value_parser = parse_authority)]
     #[arg(env = "TORTALK_RELAY_AUTHORITY", hide_env_values = true, value_delimiter = ',')]
     pub authority: Vec<Authority>,
-    /// The certificate chain, as PEM. Read again when it changes, and on SIGHUP
+    /// TLS certificate chain in PEM format. Reloaded when the file changes and on SIGHUP
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     #[arg(env = "TORTALK_RELAY_TLS_CERT", hide_env_values = true)]
     pub tls_cert: Option<PathBuf>,
-    /// The certificate's private key, as PEM
+    /// TLS private key in PEM format
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
     #[arg(env = "TORTALK_RELAY_TLS_KEY", hide_env_values = true)]
     pub tls_key: Option<PathBuf>,
-    /// Where to serve counters over HTTP; not for strangers
+    /// Serve metrics over HTTP at this address. Do not expose it publicly
     #[arg(long, value_name = "IP:PORT")]
     #[arg(env = "TORTALK_RELAY_METRICS", hide_env_values = true)]
     pub metrics: Option<SocketAddr>,
-    /// An address behind which many people are, such as a reverse proxy or Tor;
-    /// limits for one address do not apply to it
+    /// Source address shared by many users, such as a reverse proxy or Tor. It is exempt from
+    /// per-address limits
     #[arg(long, value_name = "IP")]
     #[arg(env = "TORTALK_RELAY_SHARED_SOURCE", hide_env_values = true, value_delimiter = ',')]
     pub shared_source: Vec<IpAddr>,
-    /// What one mailbox may hold, in MiB
+    /// Storage limit per mailbox, in MiB
     #[arg(long, value_name = "MIB", default_value_t = 32, value_parser = mebibytes())]
     #[arg(env = "TORTALK_RELAY_MAILBOX_MIB", hide_env_values = true)]
     pub mailbox_mib: u64,
-    /// What all mailboxes may hold together, in MiB
+    /// Storage limit for all mailboxes together, in MiB
     #[arg(long, value_name = "MIB", default_value_t = 8_192, value_parser = mebibytes())]
     #[arg(env = "TORTALK_RELAY_TOTAL_MIB", hide_env_values = true)]
     pub total_mib: u64,
-    /// How many mailboxes may be registered
+    /// Maximum number of registered mailboxes
     #[arg(long, value_name = "COUNT", default_value_t = 65_536)]
     #[arg(env = "TORTALK_RELAY_MAILBOXES", hide_env_values = true)]
     pub mailboxes: u64,
-    /// Connections at a time, with two streams on which messages are left for each
+    /// Maximum number of concurrent connections. The limit on upload streams is twice this
     #[arg(long, value_name = "COUNT", default_value_t = 512)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS", hide_env_values = true)]
     pub connections: usize,
-    /// Connections at a time from one address, with two such streams for each
+    /// Maximum number of concurrent connections from one address. Its limit on upload streams is
+    /// twice this
     #[arg(long, value_name = "COUNT", default_value_t = 32)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS_PER_SOURCE", hide_env_values = true)]
     pub connections_per_source: usize,
-    /// Seconds that calls have to end after SIGTERM
+    /// Seconds to wait for calls to finish after SIGTERM
     #[arg(long, value_name = "SECONDS", default_value_t = 10)]
     #[arg(env = "TORTALK_RELAY_GRACE", hide_env_values = true)]
     pub grace: u64,
-    /// Say more
+    /// Log in more detail
     #[arg(short, long)]
     pub verbose: bool,
 }
@@ -130,7 +131,7 @@ pub fn run(
     let unless_onion = || (!options.onion).then(|| LISTEN.parse().expect("an address"));
     let port = options.listen.or_else(unless_onion);
     if port.is_none() && options.tls_cert.is_some() {
-        return Err("say where to --listen with TLS: the onion service needs none".into());
+        return Err("TLS options require --listen: the onion service does not use TLS".into());
     }
     for warning in unused::warnings(options) {
         tracing::warn!("{warning}");
@@ -155,7 +156,7 @@ pub fn run(
             let bound = listener.local_addr()?;
             if config.authorities.is_empty() {
                 if bound.ip().is_unspecified() {
-                    return Err("name an --authority: clients do not dial 0.0.0.0".into());
+                    return Err("--authority is required: clients cannot connect to 0.0.0.0".into());
                 }
                 config.authorities.push(authority_of(bound)?);
             }

@@ -48,15 +48,14 @@ pub enum ServeError {
     Tls(#[from] TlsError),
     /// Nothing can be written any more: a mistake in torTalk.
     #[error(
-        "nothing can be stored any more, by an error in torTalk itself: start the relay again, \
-         and report the lines above"
+        "an internal error has stopped storage: restart the relay, and report the log lines above"
     )]
     Broken,
     /// The descriptors of the service are broken: a mistake in torTalk.
-    #[error("an error in torTalk itself: {0}")]
+    #[error("internal error: {0}")]
     Reflection(#[source] tonic_reflection::server::Error),
     /// The sockets failed.
-    #[error("the network: {0}")]
+    #[error("network error: {0}")]
     Transport(#[source] tonic::transport::Error),
 }
 

@@ -346,7 +346,7 @@ impl RelayService for Relay {
             .map(|stored| stored.card);
         // req: RLY-39, RLY-51
         card.map(|card| Response::new(card.into()))
-            .ok_or_else(|| Status::not_found("there is no card"))
+            .ok_or_else(|| Status::not_found("card not found"))
     }
 }
 

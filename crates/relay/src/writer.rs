@@ -39,7 +39,7 @@ const PANICS_MAX: usize = 3;
 
 /// Nothing of it happened: the store failed, or the relay stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("the relay cannot do this now")]
+#[error("the relay is temporarily unavailable")]
 pub(crate) struct Unavailable;
 
 pub(crate) type Reply<T> = oneshot::Sender<Result<T, Unavailable>>;
@@ -190,7 +190,7 @@ struct Written {
 enum GroupError {
     #[error("{0}")]
     Store(#[from] StoreError),
-    #[error("an error in torTalk itself: please report the lines above")]
+    #[error("internal error: please report the log lines above")]
     Panic,
 }
 
@@ -260,12 +260,11 @@ fn note_room(context: &Context, written: &Written, now: MonoMillis) {
     let largest = ENVELOPE_BYTES_MAX as u64;
     let allowed = context.quotas.total_bytes.saturating_sub(written.totals.bytes);
     if written.room.on_disk < largest {
-        let line = "the disk is nearly full: nothing new is taken until there is more room on it, \
-                    or messages are fetched";
+        let line = "the disk is nearly full: refusing new messages until space is freed or \
+                    messages are fetched";
         context.notices.short(line, now);
     } else if written.room.allowed.min(allowed) < largest {
-        let line = "all is used that --total-mib allows: nothing new is taken until messages are \
-                    fetched";
+        let line = "the --total-mib limit is reached: refusing new messages until some are fetched";
         context.notices.short(line, now);
     }
 }

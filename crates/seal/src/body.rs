@@ -11,16 +11,16 @@ use tortalk_model::{ChainId, MessageId, SignedHash};
 #[non_exhaustive]
 pub enum BodyError {
     /// The bytes are not the layout (SEA-28).
-    #[error("not the body's layout: {0}")]
+    #[error("malformed body: {0}")]
     Layout(#[from] LayoutError),
     /// Text that is not UTF-8 (SEA-30).
-    #[error("the text is not UTF-8")]
+    #[error("the text is not valid UTF-8")]
     NotUtf8,
     /// A receipt for nothing (SEA-31).
-    #[error("a receipt without entries")]
+    #[error("the receipt has no entries")]
     EmptyReceipt,
     /// A receipt of an unknown kind (SEA-32).
-    #[error("receipt kind {0} is not known")]
+    #[error("unknown receipt kind {0}")]
     ReceiptKind(u8),
     /// A card of no bytes (SEA-34).
     #[error("the card is empty")]
@@ -30,7 +30,7 @@ pub enum BodyError {
     Range,
     /// [`Body::Unknown`] with the number of a known type: only a draft of one's
     /// own can be that.
-    #[error("body type {0:?} is known and has its own form")]
+    #[error("body type {0:?} is known and must use its own variant")]
     KnownType(BodyType),
 }
 

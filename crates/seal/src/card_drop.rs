@@ -30,31 +30,31 @@ const OVERHEAD: usize = 1 + NONCE_BYTES + TAG_BYTES;
 #[non_exhaustive]
 pub enum CardDropError {
     /// It has none of the four lengths (RLY-54).
-    #[error("a sealed card has 2, 4, 6 or 8 KiB, not {0} bytes")]
+    #[error("a sealed card must be 2, 4, 6 or 8 KiB, not {0} bytes")]
     Length(usize),
     /// A layout that this version does not know (RLY-54).
-    #[error("a sealed card of the unknown layout {0}")]
+    #[error("unknown sealed card layout {0}")]
     UnknownLayout(u8),
     /// It does not open under this read key for this mailbox and sequence (RLY-52).
-    #[error("a sealed card does not open")]
+    #[error("cannot decrypt the sealed card")]
     Sealed,
     /// The card's length is over the end of what was opened.
-    #[error("a sealed card: {0}")]
+    #[error("invalid sealed card: {0}")]
     Layout(#[from] LayoutError),
     /// The padding is not all zeros (RLY-54).
     #[error("the padding of a sealed card is not zero")]
     Padding,
     /// What is inside is no card.
-    #[error("a sealed card: {0}")]
+    #[error("invalid sealed card: {0}")]
     Card(#[from] CardError),
     /// The card inside is somebody else's (RLC-19).
-    #[error("a sealed card is somebody else's")]
+    #[error("the sealed card belongs to another identity")]
     Identity,
     /// The card inside is not of the kind of the drop's mailbox (RLC-19).
-    #[error("a sealed card is not of the kind of its mailbox")]
+    #[error("the sealed card's kind does not match its mailbox")]
     Kind,
     /// The card inside bears another sequence than the drop (RLC-19).
-    #[error("a sealed card bears another sequence than its drop")]
+    #[error("the sealed card's sequence number does not match its drop")]
     Sequence,
 }
 

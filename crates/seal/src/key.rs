@@ -14,10 +14,10 @@ use zeroize::Zeroizing;
 #[non_exhaustive]
 pub enum SealingKeyError {
     /// Not 1,216 bytes (SEA-04).
-    #[error("a sealing key of {0} bytes")]
+    #[error("invalid sealing key length ({0} bytes)")]
     Length(usize),
     /// The ML-KEM part fails the input check of FIPS 203, section 7.2 (SEA-04).
-    #[error("the sealing key is no valid ML-KEM key")]
+    #[error("the sealing key is not a valid ML-KEM key")]
     Encoding,
 }
 

@@ -31,13 +31,13 @@ pub enum OpenError {
     #[error("sealed to another key")]
     OtherKey,
     /// Decapsulation or decryption failed (SEA-18).
-    #[error("the seal does not open")]
+    #[error("decryption failed")]
     Sealed,
     /// The purge key inside is not the one that the header commits to (SEA-19).
-    #[error("the purge key is not the committed one")]
+    #[error("the purge key does not match its commitment")]
     PurgeHash,
     /// The length of the signed bytes is over what the plaintext holds (SEA-20).
-    #[error("the length is over the plaintext's end")]
+    #[error("the length field exceeds the plaintext")]
     Length,
     /// The padding is not all zeros (SEA-21).
     #[error("the padding is not zero")]
@@ -46,28 +46,28 @@ pub enum OpenError {
     #[error("the bucket is larger than needed")]
     Bucket,
     /// The signed bytes have a layout that this version does not know (SEA-23).
-    #[error("signed layout {0} is not known")]
+    #[error("unknown signed layout {0}")]
     UnknownLayout(u8),
     /// The signed bytes are too short for their layout (SEA-23).
-    #[error("not the layout of signed bytes: {0}")]
+    #[error("malformed signed data: {0}")]
     Layout(#[from] LayoutError),
     /// The audience is of a kind that this version does not know (SEA-24).
-    #[error("audience kind {0} is not known")]
+    #[error("unknown audience kind {0}")]
     AudienceKind(u8),
     /// Written for somebody else (SEA-25).
-    #[error("written for somebody else")]
+    #[error("addressed to another recipient")]
     Audience,
     /// The sender is not a valid identity key (SEA-26).
-    #[error("the sender is no valid key")]
+    #[error("the sender's key is not valid")]
     Sender,
     /// The signature is not the sender's over these bytes (SEA-27).
-    #[error("the signature is not the sender's")]
+    #[error("the sender's signature is not valid")]
     Signature,
     /// The body is not what its type says (SEA-28).
-    #[error("bad body: {0}")]
+    #[error("invalid body: {0}")]
     Body(#[from] BodyError),
     /// A body that people do not see has a place in a chain (SEA-29).
-    #[error("a body that is not shown has a chain id or counter")]
+    #[error("a body that is not displayed has a chain id or counter")]
     Chained,
 }
 

@@ -45,7 +45,7 @@ pub struct Draft {
 #[non_exhaustive]
 pub enum DraftError {
     /// The body does not fit the largest bucket.
-    #[error("the message is {len} bytes, at most {limit}")]
+    #[error("the message is too long ({len} bytes, limit {limit})")]
     TooLarge {
         /// Length of the body in bytes.
         len: usize,
@@ -53,7 +53,7 @@ pub enum DraftError {
         limit: usize,
     },
     /// A body that people do not see has a place in a chain (SEA-14).
-    #[error("a body that is not shown has a chain id or counter")]
+    #[error("a body that is not displayed has a chain id or counter")]
     Chained,
     /// The body breaks its own layout.
     #[error(transparent)]
@@ -65,16 +65,16 @@ pub enum DraftError {
 #[non_exhaustive]
 pub enum StoredError {
     /// Not the layout of signed bytes.
-    #[error("not a stored message: {0}")]
+    #[error("malformed stored message: {0}")]
     Layout(#[from] LayoutError),
     /// A layout or audience kind that this version does not write.
-    #[error("a stored message of an unknown form")]
+    #[error("unknown stored message format")]
     Form,
     /// The signature is not the sender's.
     #[error("the stored message's signature is not valid")]
     Signature,
     /// The body breaks its layout.
-    #[error("a stored message with a bad body: {0}")]
+    #[error("the stored message has an invalid body: {0}")]
     Body(#[from] BodyError),
 }
 

@@ -18,19 +18,19 @@ pub enum StoreFault {
     #[error("the disk is full: free some space and try again")]
     Full,
     /// The file system is read-only, or the file belongs to someone else.
-    #[error("the disk or file cannot be written: make it writable and try again")]
+    #[error("the disk or file is read-only: make it writable and try again")]
     ReadOnly,
     /// The file is not a database, or its contents contradict themselves.
-    #[error("the database is damaged: move the file away, or put a backup in its place")]
+    #[error("the database is damaged: move the file away, or restore it from a backup")]
     Damaged,
     /// Another process holds the database.
-    #[error("the database is in use by another program: close that and try again")]
+    #[error("the database is in use by another program: close it and try again")]
     Busy,
     /// The disk did not do what it was asked to.
-    #[error("the disk reported an error: look into the system log and save a copy of the folder")]
+    #[error("the disk reported an error: check the system log and back up the folder")]
     Io,
     /// A mistake in torTalk: the statement, not the store, is at fault.
-    #[error("an error in torTalk itself: please report what you did")]
+    #[error("internal error: please report it, with the steps that led to it")]
     Internal,
 }
 

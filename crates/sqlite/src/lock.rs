@@ -35,7 +35,7 @@ pub enum LockError {
         pid: Option<u32>,
     },
     /// The folder does not exist.
-    #[error("{}: there is no such folder", dir.display())]
+    #[error("{}: no such folder", dir.display())]
     NoFolder {
         /// The folder.
         dir: PathBuf,

@@ -38,8 +38,8 @@ const STATEMENTS_KEPT: usize = 256;
 pub enum OpenError {
     /// A newer program has written it.
     #[error(
-        "the {what} was written by a newer torTalk (schema {found}, this one knows {known}): \
-         update torTalk"
+        "the {what} was written by a newer torTalk (schema {found}; this version supports \
+         {known}): update torTalk"
     )]
     Newer {
         /// The word for the database.
@@ -50,7 +50,7 @@ pub enum OpenError {
         known: u32,
     },
     /// Another program's database, or another kind of ours.
-    #[error("{}: not the database of a {what}: choose another path", path.display())]
+    #[error("{}: not a {what} database: choose another path", path.display())]
     Foreign {
         /// The file.
         path: PathBuf,

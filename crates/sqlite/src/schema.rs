@@ -57,11 +57,17 @@ impl Schema {
         erasure: Erasure,
         migrations: &'static [Migration],
     ) -> Self {
-        assert!(application_id != 0 && application_id <= i32::MAX as u32, "no mark for the file");
-        assert!(!migrations.is_empty(), "a schema begins with migration 1");
+        assert!(
+            application_id != 0 && application_id <= i32::MAX as u32,
+            "the schema has no application id"
+        );
+        assert!(!migrations.is_empty(), "a schema must begin with migration 1");
         let mut index = 0;
         while index < migrations.len() {
-            assert!(migrations[index].number as usize == index + 1, "migrations count 1, 2, 3");
+            assert!(
+                migrations[index].number as usize == index + 1,
+                "migrations must be numbered consecutively"
+            );
             index += 1;
         }
         Self { what, application_id, erasure, sharing: Sharing::Connections, migrations }
@@ -95,7 +101,7 @@ mod tests {
     const GAP: &[Migration] = &[Migration { number: 1, sql: "" }, Migration { number: 3, sql: "" }];
 
     #[test]
-    #[should_panic(expected = "count 1, 2, 3")]
+    #[should_panic(expected = "numbered consecutively")]
     fn a_gap_in_the_numbers_is_refused() {
         let _ = Schema::new("profile", 1, Erasure::Pages, GAP);
     }

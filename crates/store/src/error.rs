@@ -13,8 +13,8 @@ pub enum StoreError {
     Open(#[from] OpenError),
     /// No database at this path, or one that nothing was ever written to.
     #[error(
-        "{}: contacts and messages are not there: put the file back, or a backup of it, or go on \
-         without them with `tortalk repair`",
+        "{}: the database of contacts and messages is missing: restore the file or a backup, or \
+         continue without it with `tortalk repair`",
         path.display()
     )]
     NotThere {
@@ -22,15 +22,15 @@ pub enum StoreError {
         path: PathBuf,
     },
     /// [`crate::Store::create`] on a database that is in use already.
-    #[error("{}: there is a database already", path.display())]
+    #[error("{}: the database already exists", path.display())]
     AlreadyThere {
         /// The file.
         path: PathBuf,
     },
     /// The database belongs to another profile, or its first row is damaged.
     #[error(
-        "{}: does not open with this profile's key: put this profile's own database in its \
-         place, or go on without it with `tortalk repair`",
+        "{}: cannot be decrypted with this profile's key: restore this profile's own database, or \
+         continue without it with `tortalk repair`",
         path.display()
     )]
     WrongKey {
@@ -55,16 +55,15 @@ pub enum StoreError {
     #[error("no transaction is open: please report this")]
     NoTransaction,
     /// [`crate::Store::begin`] twice.
-    #[error("a transaction is open already: please report this")]
+    #[error("a transaction is already open: please report this")]
     InTransaction,
     /// A commit after a write that failed: nothing of it was kept.
-    #[error("a write failed before, so nothing was kept")]
+    #[error("an earlier write failed, so nothing was saved")]
     Incomplete,
 }
 
 /// What helps against damage.
-const MEND: &str =
-    "save what can be read of it with `tortalk repair`, or put a backup in its place";
+const MEND: &str = "recover what is readable with `tortalk repair`, or restore a backup";
 
 impl StoreError {
     /// Whether [`crate::salvage`] can help: something is wrong with the file and not with

@@ -34,10 +34,10 @@ const TAG: &[u8] = b"tortalk/profile/tag\0";
 #[non_exhaustive]
 pub enum VaultError {
     /// Fewer bytes than sealing adds.
-    #[error("too short to be sealed bytes")]
+    #[error("the ciphertext is too short")]
     Truncated,
     /// Another key, another purpose or place, or changed bytes: they look alike.
-    #[error("does not open: changed, moved, or sealed with another key")]
+    #[error("decryption failed: the data was modified, moved or encrypted with another key")]
     NotAuthentic,
 }
 

@@ -15,16 +15,16 @@ const ANSWER_MAX: Duration = Duration::from_secs(10);
 #[non_exhaustive]
 pub enum NotTor {
     /// Nobody listens there, or this program may not open it.
-    #[error("nothing answers there ({0})")]
+    #[error("cannot connect ({0})")]
     Closed(io::ErrorKind),
     /// What listens there says nothing, or hangs up.
-    #[error("what listens there does not answer")]
+    #[error("the listener is not responding")]
     Silent,
     /// No SOCKS, or one that takes no user name and password.
-    #[error("what answers there is not Tor")]
+    #[error("the listener is not Tor")]
     OtherMethod,
     /// It does not know what Tor alone knows.
-    #[error("a SOCKS proxy answers there that is not Tor")]
+    #[error("the listener is a SOCKS proxy, but not Tor")]
     OtherProxy,
 }
 

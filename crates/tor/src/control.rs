@@ -62,16 +62,16 @@ pub(crate) enum Whose {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum ControlError {
     /// The control port is not reached.
-    #[error("Tor's control port does not answer ({0})")]
+    #[error("cannot connect to Tor's control port ({0})")]
     Unreachable(io::ErrorKind),
     /// Tor wants to know more than this program can tell.
-    #[error("Tor's control port does not let this program in ({0})")]
+    #[error("cannot authenticate to Tor's control port ({0})")]
     NotLetIn(String),
     /// It is nothing that may be said to this Tor.
-    #[error("this is not said to a Tor that others use")]
+    #[error("this command is not allowed on a shared Tor")]
     NotAllowed,
     /// Tor refuses.
-    #[error("Tor refuses: {code} {said}")]
+    #[error("Tor rejected the command: {code} {said}")]
     Refused {
         /// By the control protocol.
         code: u16,
@@ -79,7 +79,7 @@ pub(crate) enum ControlError {
         said: String,
     },
     /// The connection is over, or Tor hangs.
-    #[error("the connection with Tor's control port is over")]
+    #[error("the connection to Tor's control port is closed")]
     Over,
 }
 
@@ -118,7 +118,7 @@ impl Control {
         let (events, heard) = mpsc::channel(EVENTS_MAX);
         tokio::spawn(async move {
             let end = talk(stream, asked, &events, patience).await;
-            tracing::debug!(?end, "the connection with Tor's control port is over");
+            tracing::debug!(?end, "the connection to Tor's control port is closed");
         });
         let control = Self { asks, whose };
         control.authenticate(cookie).await?;
@@ -138,7 +138,10 @@ impl Control {
         }
         // One line is one command. What comes from outside was checked where it came in.
         if line.contains(['\r', '\n']) {
-            return Err(ControlError::Refused { code: 512, said: "a command has one line".into() });
+            return Err(ControlError::Refused {
+                code: 512,
+                said: "a command must be a single line".into(),
+            });
         }
         line.push_str("\r\n");
         let (answer, answered) = oneshot::channel();
@@ -171,15 +174,17 @@ impl Control {
         let proof = if has("SAFECOOKIE") {
             let path = match cookie {
                 Some(path) => path.to_owned(),
-                None => cookie_file(auth).ok_or_else(|| refusal("it names no cookie"))?,
+                None => {
+                    cookie_file(auth).ok_or_else(|| refusal("it did not name a cookie file"))?
+                }
             };
             let cookie = read_cookie(&path)
-                .map_err(|error| refusal(&format!("its cookie cannot be read: {error}")))?;
+                .map_err(|error| refusal(&format!("cannot read its cookie file: {error}")))?;
             HEX.encode(&self.prove(cookie).await?)
         } else if has("NULL") {
             String::new()
         } else {
-            return Err(refusal("it wants a password"));
+            return Err(refusal("it requires a password"));
         };
         match self.ask(format!("AUTHENTICATE {proof}").trim_end().to_owned()).await {
             Err(ControlError::Refused { said, .. }) => Err(ControlError::NotLetIn(said)),
@@ -189,7 +194,8 @@ impl Control {
 
     async fn prove(&self, cookie: Zeroizing<[u8; COOKIE_BYTES]>) -> Result<[u8; 32], ControlError> {
         let mut ours = [0; COOKIE_BYTES];
-        getrandom::fill(&mut ours).map_err(|_| refusal("the system gives no random bytes"))?;
+        getrandom::fill(&mut ours)
+            .map_err(|_| refusal("the system random number generator failed"))?;
         let nonce = HEX.encode(&ours);
         let answer = self.ask(format!("AUTHCHALLENGE SAFECOOKIE {nonce}")).await?;
         let of = |name| {
@@ -198,7 +204,7 @@ impl Control {
         };
         let proof = Proof::new(cookie, ours, of("SERVERNONCE").unwrap_or_default());
         if !proof.is_of_tor(&of("SERVERHASH").unwrap_or_default()) {
-            return Err(refusal("it does not know its own cookie"));
+            return Err(refusal("its proof does not match the cookie"));
         }
         Ok(proof.of_ours())
     }
@@ -269,7 +275,7 @@ async fn talk(
                 let understood = reader.read(&buffer[..read], |message| {
                     if message.is_event() {
                         if events.try_send(message).is_err() {
-                            tracing::debug!("an event of Tor's was not heard");
+                            tracing::debug!("dropped an event from Tor");
                         }
                     } else {
                         silent = 0;
@@ -307,6 +313,6 @@ async fn talk(
 
 fn answer(asked: oneshot::Sender<Message>, message: Message) {
     if asked.send(message).is_err() {
-        tracing::trace!("nobody waits for this answer of Tor's any more");
+        tracing::trace!("discarded a reply from Tor: the caller is gone");
     }
 }

@@ -333,7 +333,7 @@ impl Keeper {
         let tor = Tor::Private { bridges: &bridges, kept };
         let session = Session::new(tor, port, &self.board, &self.times);
         if session.run(&mut self.wishes).await == Over::Stuck {
-            tracing::info!("Tor has stood still for long, and is started again");
+            tracing::info!("Tor has stalled; restarting it");
         }
         Ok(Try::Was)
     }
@@ -386,9 +386,9 @@ impl Keeper {
         // req: TOR-23
         if !self.options.near.has(socks) {
             let said = format!(
-                "{socks} is not on this machine, nor on a network that you trust: trust that \
-                 network with `tortalk safety trust INTERFACE`, or change `tor_socks` in \
-                 settings.toml and start torTalk anew"
+                "{socks} is neither on this computer nor on a trusted network: trust that network \
+                 with `tortalk safety trust INTERFACE`, or change `tor_socks` in settings.toml and \
+                 restart torTalk"
             );
             return Err(Missing::Settings { said });
         }
@@ -413,7 +413,7 @@ impl Keeper {
                         return Some((control, events));
                     }
                 }
-                Err(error) => tracing::debug!(%port, %error, "no control port"),
+                Err(error) => tracing::debug!(%port, %error, "control port unavailable"),
             }
         }
         None

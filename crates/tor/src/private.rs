@@ -131,7 +131,7 @@ impl Private {
         if let Some(output) = child.stderr.take() {
             tokio::spawn(listen(output, say));
         }
-        tracing::debug!(program = %program.display(), "a private Tor starts");
+        tracing::debug!(program = %program.display(), "starting a private Tor");
         Ok(Self { child, control: None, said, folder })
     }
 
@@ -181,9 +181,9 @@ impl Private {
             self.child.wait().await.ok()
         };
         if time::timeout(END_MAX, asked).await.ok().flatten().is_none() {
-            tracing::debug!("a private Tor does not end by itself");
+            tracing::debug!("the private Tor did not exit on its own");
             if let Err(error) = self.child.kill().await {
-                tracing::warn!(%error, "a private Tor cannot be ended");
+                tracing::warn!(%error, "cannot kill the private Tor");
             }
         }
     }
@@ -193,10 +193,10 @@ impl Private {
         // Both readers are done when the pipes are empty.
         let all = async { while self.said.changed().await.is_ok() {} };
         if time::timeout(END_MAX, all).await.is_err() {
-            tracing::debug!("something that Tor started still has its output");
+            tracing::debug!("a child process of Tor is keeping its output open");
         }
         let said = self.said.borrow().clone();
-        if said.is_empty() { "it ended without a word".into() } else { said }
+        if said.is_empty() { "it exited without any output".into() } else { said }
     }
 }
 

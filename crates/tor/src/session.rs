@@ -102,7 +102,7 @@ impl<'a> Session<'a> {
     /// Sees to this Tor until it is over.
     pub(crate) async fn run(mut self, wishes: &mut Wishes) -> Over {
         let over = self.watch(wishes).await.unwrap_or_else(|error| {
-            tracing::debug!(%error, "Tor cannot be asked any more");
+            tracing::debug!(%error, "lost the control connection to Tor");
             Over::Gone
         });
         self.board.service(ServiceState::None);
@@ -169,7 +169,7 @@ impl<'a> Session<'a> {
         for events in EVENTS {
             match self.control.ask(format!("SETEVENTS {events}")).await {
                 Err(ControlError::Refused { said, .. }) => {
-                    tracing::debug!(said, "Tor's control port does not tell of {events}");
+                    tracing::debug!(said, "cannot subscribe to {events} on Tor's control port");
                 }
                 other => return other.map(drop),
             }
@@ -182,7 +182,7 @@ impl<'a> Session<'a> {
         self.is_owed = false;
         match self.service.offer(&self.control, service.as_ref()).await {
             Err(error @ ControlError::Refused { .. }) => {
-                tracing::warn!(%error, "there is no onion service");
+                tracing::warn!(%error, "onion service unavailable");
                 Ok(())
             }
             other => other,
@@ -313,7 +313,9 @@ impl<'a> Session<'a> {
     fn found(&mut self, is_found: bool) {
         for search in self.searches.drain(..) {
             if search.send(is_found).is_err() {
-                tracing::trace!("nobody waits any more to know whether the service is found");
+                tracing::trace!(
+                    "discarded the result of an onion service lookup: the caller is gone"
+                );
             }
         }
     }

@@ -58,25 +58,25 @@ impl fmt::Debug for Credentials {
 #[non_exhaustive]
 pub enum ConnectError {
     /// There is no Tor that could be asked: nobody answers at its port, or something else does.
-    #[error("there is no Tor")]
+    #[error("Tor is unavailable")]
     NoTor,
     /// Tor's port is open, and Tor says nothing.
-    #[error("Tor did not answer in time")]
+    #[error("timed out waiting for Tor")]
     TimedOut,
     /// The connection with Tor broke.
-    #[error("the connection with Tor broke ({0})")]
+    #[error("lost the connection to Tor ({0})")]
     Broken(io::ErrorKind),
     /// Away, or the service is not up yet.
-    #[error("not reached: away, or not up yet")]
+    #[error("unreachable: offline, or not published yet")]
     NotReached,
     /// The onion service wants another client key.
-    #[error("the onion service does not know this node")]
+    #[error("the onion service has not authorised this node")]
     NotAllowed,
     /// No such name can be, or what is stored under it is damaged.
-    #[error("the address is wrong")]
+    #[error("invalid address")]
     BadName,
     /// Reached, and nothing answers there.
-    #[error("nothing answers there")]
+    #[error("the destination did not accept the connection")]
     Refused,
 }
 

@@ -217,7 +217,7 @@ impl Tor {
 
     fn wish(&self, wish: Wish) {
         if self.0.wishes.try_send(wish).is_err() {
-            tracing::trace!("more is asked of Tor's keeper than it can do");
+            tracing::trace!("the Tor supervisor's request queue is full");
         }
     }
 }
@@ -237,7 +237,7 @@ async fn give_key(
     match control.ask(command).await {
         Ok(_) => Ok(()),
         Err(error) => {
-            tracing::debug!(%error, "Tor does not take a client key");
+            tracing::debug!(%error, "cannot add a client authorisation key to Tor");
             Err(ConnectError::NoTor)
         }
     }
@@ -248,7 +248,7 @@ async fn take_key_back(control: &Control, host: &str) {
     if let Some(name) = service_name(host).filter(|_| control.is_of_others())
         && let Err(error) = control.ask(format!("ONION_CLIENT_AUTH_REMOVE {name}")).await
     {
-        tracing::debug!(%error, "Tor does not give a client key back");
+        tracing::debug!(%error, "cannot remove a client authorisation key from Tor");
     }
 }
 

@@ -14,10 +14,10 @@ pub const BEACON_VERSION: u32 = 1;
 #[non_exhaustive]
 pub enum BeaconError {
     /// More bytes than a beacon may have.
-    #[error("a datagram of {0} bytes is no beacon")]
+    #[error("invalid beacon size ({0} bytes)")]
     TooLong(usize),
     /// Not a protobuf message of the right shape.
-    #[error("not protobuf")]
+    #[error("invalid protobuf")]
     NotProtobuf,
     /// The version is 0 or missing.
     #[error("the version is missing")]
@@ -26,7 +26,7 @@ pub enum BeaconError {
     #[error("port {0} is not allowed")]
     Port(u32),
     /// An instance id of another length than 16 bytes.
-    #[error("an instance id of {0} bytes")]
+    #[error("invalid instance id length ({0} bytes)")]
     InstanceLength(usize),
 }
 

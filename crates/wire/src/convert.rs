@@ -29,7 +29,7 @@ pub struct BodyError {
 #[non_exhaustive]
 pub enum FieldFault {
     /// The bytes are not protobuf, or a known field has another wire type.
-    #[error("not protobuf")]
+    #[error("invalid protobuf")]
     NotProtobuf,
     /// A length or count that is not allowed; in bytes or elements.
     #[error("a length of {0} is not allowed")]

@@ -13,10 +13,10 @@ const HEADER: usize = 6;
 #[non_exhaustive]
 pub enum FrameError {
     /// A length that has no room for the type.
-    #[error("a frame of {0} bytes has no room for its type")]
+    #[error("the frame is too short to hold its type ({0} bytes)")]
     TooShort(u32),
     /// A length over the limit.
-    #[error("a frame of {found} bytes, at most {limit}")]
+    #[error("the frame is too long ({found} bytes, limit {limit})")]
     TooLong {
         /// The length found, in bytes.
         found: u32,
@@ -24,10 +24,10 @@ pub enum FrameError {
         limit: u32,
     },
     /// A critical type that this version does not know.
-    #[error("frame type {0} is critical and not known")]
+    #[error("unknown critical frame type {0}")]
     UnknownCritical(FrameType),
     /// More bytes of unknown frames than a link may carry.
-    #[error("too many bytes in frames that are not known")]
+    #[error("too many bytes in frames of unknown types")]
     UnknownBudget,
     /// A body that is not what its type says.
     #[error(transparent)]

@@ -111,7 +111,8 @@ fn a_name_is_one_person_however_it_is_typed() {
     // Joiners give letters their form; in Latin ones they would only hide.
     alice.run(&["contacts", "rename", "bob", "علی\u{200c}رضا"]).ok();
     alice.run(&["contacts", "unblock", "علیرضا"]).ok();
-    let line = "the name contains U+200D, which is not shown or moves what is: choose another name";
+    let line =
+        "the name contains U+200D, an invisible or text-reordering character: choose another name";
     alice.run(&["contacts", "rename", "jürgen", "Bo\u{200d}b"]).fails(65, line);
 }
 

@@ -62,7 +62,7 @@ fn assert_locked_out(home: &Home, old: &Profile<'_>, later: &Profile<'_>) {
     let mixed = copy(home, old, "mixed");
     fs::copy(later.dir.join("store.sqlite"), mixed.dir.join("store.sqlite")).unwrap();
     let refused = mixed.run(&[&["history"], &OLD[..]].concat());
-    assert!(refused.stderr.contains("does not open with this profile's key"), "{refused:?}");
+    assert!(refused.stderr.contains("cannot be decrypted with this profile's key"), "{refused:?}");
 }
 
 fn home_with_passphrase_files() -> Home {

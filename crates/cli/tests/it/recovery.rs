@@ -43,7 +43,8 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
 
     // Errors are named, and change nothing.
     let stolen = |typed: &str| alice.run_with_input(&["recovery", "stolen"], typed.as_bytes());
-    let line = "a recovery code has 8 groups of 4 characters, 32 in all, and this one 4: type all";
+    let line = "a recovery code has 32 characters in 8 groups of 4, but this one has 4: enter the \
+                whole code";
     stolen("ABCD\n").fails(65, line);
     let others = made(&home.folder("other"), "Other");
     let line =

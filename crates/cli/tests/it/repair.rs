@@ -60,7 +60,7 @@ fn what_was_lost_comes_back_from_those_who_wrote_it() {
     });
     let (damaged, found) = found.expect("most pages have texts");
     assert_eq!(found["state"], "damaged");
-    assert!(complaint(&alice).contains("save what can be read of it with `tortalk repair`"));
+    assert!(complaint(&alice).contains("recover what is readable with `tortalk repair`"));
 
     // Nobody has agreed yet.
     let before = alice.files();
@@ -100,7 +100,7 @@ fn a_profile_without_its_database_goes_on() {
 
     // What was moved away under the name that a repair gives it is found.
     fs::rename(&store, alice.dir.join("store.sqlite.damaged")).unwrap();
-    assert!(complaint(&alice).contains("go on without them with `tortalk repair`"));
+    assert!(complaint(&alice).contains("continue without it with `tortalk repair`"));
     let found = alice.json(&["repair", "--yes"]).remove(0);
     assert_eq!((&found["state"], &found["contacts"]["saved"]), (&json!("repaired"), &json!(1)));
     assert_eq!(alice.json(&["history"])[0]["text"], "before");
@@ -108,7 +108,7 @@ fn a_profile_without_its_database_goes_on() {
     for name in ["store.sqlite", "store.sqlite.damaged"] {
         fs::remove_file(alice.dir.join(name)).unwrap();
     }
-    assert!(complaint(&alice).contains("go on without them with `tortalk repair`"));
+    assert!(complaint(&alice).contains("continue without it with `tortalk repair`"));
     alice.run(&["repair", "--yes"]).ok();
     assert_eq!(alice.identity(), identity);
     assert!(alice.json(&["contacts", "list"]).is_empty());

@@ -11,16 +11,16 @@ use crate::{KeyError, SignatureError};
 #[non_exhaustive]
 pub enum CardError {
     /// More than 8,128 bytes (IDN-27).
-    #[error("a card of {0} bytes is too long")]
+    #[error("the card is too long ({0} bytes)")]
     TooLong(usize),
     /// The bytes are not the layout.
-    #[error("not a card: {0}")]
+    #[error("malformed card: {0}")]
     Layout(#[from] LayoutError),
     /// A layout number that this version does not know (IDN-28).
-    #[error("card layout {0} is not known")]
+    #[error("unknown card layout {0}")]
     UnknownLayout(u8),
     /// A kind of card that this version does not know (IDN-29).
-    #[error("card kind {0} is not known")]
+    #[error("unknown card kind {0}")]
     UnknownKind(u8),
     /// No sealing key (IDN-30).
     #[error("the card has no sealing key")]
@@ -29,16 +29,16 @@ pub enum CardError {
     #[error("the card has no mailbox")]
     NoMailbox,
     /// A kind of mailbox that this version does not know (IDN-32).
-    #[error("mailbox kind {0} is not known")]
+    #[error("unknown mailbox kind {0}")]
     UnknownMailboxKind(u8),
     /// An onion flag other than 0 and 1 (IDN-33).
     #[error("onion flag {0} is neither 0 nor 1")]
     UnknownOnionFlag(u8),
     /// A relay's or the onion's address is not well-formed.
-    #[error("the card's addresses: {0}")]
+    #[error("invalid address in the card: {0}")]
     Relay(RelayError),
     /// One of its keys is no key (IDN-01).
-    #[error("the card's `{field}`: {fault}")]
+    #[error("invalid `{field}` in the card: {fault}")]
     Key {
         /// Which.
         field: &'static str,
@@ -49,7 +49,7 @@ pub enum CardError {
     #[error("{0}")]
     Name(#[from] NameError),
     /// A sealing key's window is empty (IDN-37).
-    #[error("a sealing key ends before it begins")]
+    #[error("a sealing key expires before it becomes valid")]
     EmptyWindow,
     /// A sealing key's window is longer than 28 days (IDN-38).
     #[error("a sealing key is valid for more than 28 days")]
@@ -58,16 +58,16 @@ pub enum CardError {
     #[error("an intro card names a contact mailbox")]
     ContactMailboxShown,
     /// No mailbox of a kind that the card must have (IDN-40).
-    #[error("the card lacks a mailbox that its kind has")]
+    #[error("the card lacks a mailbox that its kind requires")]
     MailboxMissing,
     /// One mailbox stands twice (IDN-41).
     #[error("the card names a mailbox twice")]
     MailboxTwice,
     /// A mailbox key did not sign for this identity (IDN-06).
-    #[error("a mailbox is not its owner's: {0}")]
+    #[error("invalid proof of mailbox ownership: {0}")]
     Ownership(SignatureError),
     /// The identity did not sign the card (IDN-42).
-    #[error("the card's signature: {0}")]
+    #[error("invalid card signature: {0}")]
     Signature(SignatureError),
 }
 

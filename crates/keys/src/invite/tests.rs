@@ -129,7 +129,7 @@ fn every_single_wrong_character_is_a_typing_error_or_a_missing_end() {
     }
     assert_eq!(
         InviteError::Checksum.to_string(),
-        "the address has a typing error: its checksum does not match; copy it again whole"
+        "the invite has a typo: its checksum does not match; copy the whole invite again"
     );
 }
 

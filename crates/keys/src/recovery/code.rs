@@ -28,8 +28,8 @@ pub struct Code(Zeroizing<[u8; RECOVERY_CODE_BYTES]>);
 pub enum CodeError {
     /// A character that no code has.
     #[error(
-        "a recovery code has letters and the digits 2 to 7 alone: look at group {group} again, \
-         where `{character}` stands"
+        "a recovery code contains only letters and the digits 2 to 7: check `{character}` in group \
+         {group}"
     )]
     Character {
         /// Which.
@@ -38,16 +38,19 @@ pub enum CodeError {
         group: usize,
     },
     /// Not 32 characters.
-    #[error("a recovery code has 8 groups of 4 characters, 32 in all, and this one {0}: type all")]
+    #[error(
+        "a recovery code has 32 characters in 8 groups of 4, but this one has {0}: enter the whole \
+         code"
+    )]
     Length(usize),
     /// One character is another one than on the paper, or two have changed places.
-    #[error("there is a typing error in group {group} of the recovery code: look at it again")]
+    #[error("there is a typo in group {group} of the recovery code: check it")]
     Typing {
         /// In which group of four, from 1.
         group: usize,
     },
     /// More than one character is wrong.
-    #[error("this is not what stands on the paper: compare all groups of the recovery code")]
+    #[error("the recovery code has a typo: compare every group with your recovery sheet")]
     Wrong,
 }
 

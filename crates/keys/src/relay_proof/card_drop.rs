@@ -15,7 +15,7 @@ use crate::{MailboxSecret, Signature, SignatureError, crypto};
 /// # Panics
 /// When `blob` is longer than 8,192 bytes.
 pub fn sign(secret: &MailboxSecret, seq: u64, blob: &[u8]) -> Signature {
-    assert!(blob.len() <= CARD_BLOB_BYTES_MAX, "the caller keeps to 8,192 bytes");
+    assert!(blob.len() <= CARD_BLOB_BYTES_MAX, "the caller must not exceed 8,192 bytes");
     secret.sign(SIGN_CARD_DROP, &signed(&secret.public(), seq, blob))
 }
 

@@ -50,9 +50,11 @@ pub(super) async fn keep_fresh(tls: Tls, place: Place, first: TlsFiles, mut hang
         }
         decided.clone_from(&found);
         match found.and_then(|files| tls.replace(&files).map_err(|error| error.to_string())) {
-            Ok(()) => tracing::info!("the certificate was read again, for new connections"),
+            Ok(()) => tracing::info!("reloaded the certificate; new connections will use it"),
             Err(error) => {
-                tracing::error!("the certificate before stays, since the new one fails: {error}");
+                tracing::error!(
+                    "cannot load the new certificate, keeping the previous one: {error}"
+                );
             }
         }
     }

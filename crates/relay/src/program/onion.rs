@@ -33,7 +33,7 @@ pub(super) async fn start(folder: &Path) -> Result<(Tor, OnionListener), Failure
     let mut state = tor.state();
     let known = state.wait_for(|state| !matches!(state, State::Looking)).await?.clone();
     if let State::Missing(missing) = known {
-        return Err(format!("no onion service: {}", of_missing(&missing)).into());
+        return Err(format!("onion service unavailable: {}", of_missing(&missing)).into());
     }
     Ok((tor, listener))
 }
@@ -52,7 +52,7 @@ pub(super) async fn name(mut service: watch::Receiver<ServiceState>, relay: Rela
         "listening {name}:{PORT}\n\n[[relays]]\nurl = \"http://{name}:{PORT}\"\nkey = \"{key}\"\n"
     );
     if let Err(error) = say(&lines) {
-        tracing::warn!(%error, "nobody reads the address of the onion service");
+        tracing::warn!(%error, "cannot print the onion service's address");
     }
 }
 
@@ -74,17 +74,17 @@ pub(super) async fn log(mut state: watch::Receiver<State>) {
 fn of_state(state: &State) -> String {
     match state {
         State::Starting { held_up: Some(held_up), .. } => {
-            format!("Tor does not get on: {}", of_held_up(held_up))
+            format!("Tor is not making progress: {}", of_held_up(held_up))
         }
         // Where only the system's own Tor gets out, such as on Whonix.
         State::Working { which: Which::Running { .. } } => {
-            "the system's own Tor works, and offers nothing for this relay: add an onion service \
-             to its torrc, and name that with --authority"
+            "the system's Tor is running, but this relay cannot create an onion service with it: \
+             add one to its torrc, and pass the address with --authority"
                 .into()
         }
-        State::Working { .. } => "Tor works".into(),
-        State::Missing(missing) => format!("no Tor: {}", of_missing(missing)),
-        State::Off => "Tor has ended".into(),
+        State::Working { .. } => "Tor is ready".into(),
+        State::Missing(missing) => format!("Tor is unavailable: {}", of_missing(missing)),
+        State::Off => "Tor has exited".into(),
         _ => "Tor is starting".into(),
     }
 }
@@ -93,21 +93,22 @@ fn of_held_up(held_up: &HeldUp) -> String {
     match held_up {
         HeldUp::Clock { seconds_ahead: Some(seconds) } => {
             let way = if *seconds < 0 { "behind" } else { "ahead" };
-            format!("the clock of this machine is {} s {way}", seconds.unsigned_abs())
+            format!("the system clock is {} s {way}", seconds.unsigned_abs())
         }
-        HeldUp::Clock { .. } => "the clock of this machine is wrong".into(),
-        HeldUp::NoNetwork => "this machine has no network".into(),
+        HeldUp::Clock { .. } => "the system clock is wrong".into(),
+        HeldUp::NoNetwork => "this host has no network connection".into(),
         HeldUp::Blocked => {
-            "none of Tor's relays is reached; the network may block Tor, and bridges in \
-             tor/torrc.more may help"
+            "no Tor relay is reachable; if the network blocks Tor, add bridges to tor/torrc.more"
                 .into()
         }
         HeldUp::Transport { name } => match install::transport(name) {
-            Some(command) => format!("the program for {name} is missing or fails: {command}"),
-            None => format!("the program for {name} is missing or fails"),
+            Some(command) => {
+                format!("the {name} transport program is missing or failing: {command}")
+            }
+            None => format!("the {name} transport program is missing or failing"),
         },
-        HeldUp::Stalled { said } => format!("its last word is {said:?}"),
-        _ => "it does not say why".into(),
+        HeldUp::Stalled { said } => format!("its last message was {said:?}"),
+        _ => "it gave no reason".into(),
     }
 }
 
@@ -115,10 +116,10 @@ fn of_missing(missing: &Missing) -> String {
     match missing {
         Missing::NotInstalled => match install::tor() {
             Some(command) => format!("Tor is not installed: {command}"),
-            None => format!("Tor is not installed: get it at {}", install::TOR_PAGE),
+            None => format!("Tor is not installed: download it from {}", install::TOR_PAGE),
         },
-        Missing::DoesNotStart { said } => format!("tor does not start: {said}"),
-        Missing::FolderInUse => "another program works in the relay's folder tor".into(),
+        Missing::DoesNotStart { said } => format!("tor failed to start: {said}"),
+        Missing::FolderInUse => "another process is using the relay's tor directory".into(),
         Missing::Settings { said } => said.clone(),
         _ => "tor cannot be used".into(),
     }
@@ -182,8 +183,11 @@ mod tests {
         ];
         for held_up in held_up {
             let line = of_state(&State::Starting { percent: 5, held_up: Some(held_up) });
-            assert!(line.starts_with("Tor does not get on: ") && !line.contains('\n'), "{line}");
+            assert!(
+                line.starts_with("Tor is not making progress: ") && !line.contains('\n'),
+                "{line}"
+            );
         }
-        assert_eq!(of_held_up(&clock(Some(-7200))), "the clock of this machine is 7200 s behind");
+        assert_eq!(of_held_up(&clock(Some(-7200))), "the system clock is 7200 s behind");
     }
 }

@@ -19,10 +19,10 @@ pub const VERSIONS: &[u16] = &[1];
 #[non_exhaustive]
 pub enum InfoError {
     /// The authority is not the layout (RLY-05).
-    #[error("the authority is not well-formed")]
+    #[error("malformed authority")]
     MalformedAuthority,
     /// Another relay's address (RLY-06).
-    #[error("the authority is not this relay's")]
+    #[error("the authority does not match this relay")]
     OtherAuthority,
 }
 

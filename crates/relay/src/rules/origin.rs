@@ -35,7 +35,7 @@ impl From<IpAddr> for Source {
 
 /// A connection of the onion service's listener does not begin as Tor begins it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a line that names a circuit")]
+#[error("invalid PROXY header: expected a Tor circuit id")]
 pub struct NoCircuit;
 
 impl Origin {

@@ -16,10 +16,10 @@ use super::quota::DepositKey;
 #[non_exhaustive]
 pub enum ProofError {
     /// The authority is not the layout (RLY-05).
-    #[error("the authority is not well-formed")]
+    #[error("malformed authority")]
     MalformedAuthority,
     /// Another relay's address (RLY-30).
-    #[error("the authority is not this relay's")]
+    #[error("the authority does not match this relay")]
     OtherAuthority,
     /// The key or the signature is not valid (RLY-31).
     #[error("the proof is not valid")]
@@ -31,10 +31,10 @@ pub enum ProofError {
 #[non_exhaustive]
 pub enum AckError {
     /// Another life of the database (RLY-41).
-    #[error("the acknowledgement is of another epoch")]
+    #[error("the acknowledgement is for another epoch")]
     OtherEpoch,
     /// More than was sent (RLY-41).
-    #[error("the acknowledgement is of what was not sent")]
+    #[error("the acknowledgement is for an envelope that was not sent")]
     NotSent,
 }
 
@@ -112,7 +112,7 @@ impl SendWindow {
 
     /// An envelope of this sequence and length is on its way.
     pub fn sent(&mut self, seq: u64, len: usize) {
-        debug_assert!(seq > self.last_sent, "sequences of a stream ascend");
+        debug_assert!(seq > self.last_sent, "sequence numbers on a stream must increase");
         self.unacked.push_back((seq, len));
         self.bytes += len;
         self.last_sent = seq;

@@ -30,7 +30,7 @@ pub enum Outcome {
 
 /// The ninth thing on a stream that is no envelope (RLY-11).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("too much that is no envelope")]
+#[error("too many malformed envelopes")]
 pub struct TooManyMalformed;
 
 /// What a stream still owes answers for.

@@ -34,13 +34,13 @@ pub struct TlsFiles {
 #[non_exhaustive]
 pub enum TlsError {
     /// There is none.
-    #[error("the file of the certificate has no certificate in PEM form")]
+    #[error("the certificate file contains no PEM certificate")]
     NoCertificate,
     /// There is no key.
-    #[error("the file of the certificate's key has no private key in PEM form")]
+    #[error("the key file contains no PEM private key")]
     NoKey,
     /// The two are of no use together.
-    #[error("the certificate and its key are of no use together: {0}")]
+    #[error("the certificate and key cannot be used together: {0}")]
     Unusable(String),
 }
 

@@ -78,7 +78,7 @@ impl<T> Sender<T> {
         // req: RLY-63
         let mut state = lock(&self.state);
         state.waiting = None;
-        state.end = Some(Status::deadline_exceeded("nothing is taken from the stream"));
+        state.end = Some(Status::deadline_exceeded("the client is not reading the stream"));
         Err(Gone)
     }
 

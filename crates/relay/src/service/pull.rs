@@ -137,12 +137,12 @@ impl Serving {
         // req: RLY-28
         let message = timeout(PROOF_TIMEOUT, self.inbound.message()).await;
         let Ok(message) = message else {
-            return Err(Status::deadline_exceeded("no proof came").into());
+            return Err(Status::deadline_exceeded("no proof was received").into());
         };
         let Some(request) = message.map_err(of_transport)? else { return Err(End::Gone) };
         // req: RLY-29
         let PullStep::Proof(proof) = PullStep::try_from(request).map_err(malformed)? else {
-            return Err(Status::invalid_argument("the first message is no proof").into());
+            return Err(Status::invalid_argument("the first message is not a proof").into());
         };
         let relay = self.shared.secret.public();
         let config = self.shared.config();
@@ -178,9 +178,7 @@ impl Serving {
         match registered {
             Registered::Again(until) | Registered::New(until) => Ok(until),
             // req: RLY-32, RLY-62
-            Registered::NoPlace => {
-                Err(Status::resource_exhausted("no more mailboxes are taken").into())
-            }
+            Registered::NoPlace => Err(Status::resource_exhausted("mailbox limit reached").into()),
         }
     }
 
@@ -280,7 +278,7 @@ fn take_ack(
     largest: &mut Option<u64>,
 ) -> Result<(), Status> {
     let PullStep::Ack(ack) = PullStep::try_from(request).map_err(malformed)? else {
-        return Err(Status::invalid_argument("a second proof"));
+        return Err(Status::invalid_argument("unexpected second proof"));
     };
     let released = window.ack(&ack).map_err(|error| Status::invalid_argument(error.to_string()))?;
     *largest = released.or(*largest);
@@ -303,7 +301,7 @@ async fn changed(subscription: &mut Subscription) -> Changed {
 fn of_transport(status: Status) -> End {
     match status.code() {
         tonic::Code::OutOfRange | tonic::Code::Internal | tonic::Code::InvalidArgument => {
-            End::Failed(Status::invalid_argument("the message cannot be read"))
+            End::Failed(Status::invalid_argument("malformed message"))
         }
         _ => End::Gone,
     }

@@ -58,7 +58,7 @@ pub(super) async fn run(
     match stream.end {
         Some(End::Failed(status)) => outbox.fail(status),
         Some(End::Drained) => {
-            outbox.fail(Status::unavailable("the relay stops, or its clock was set"))
+            outbox.fail(Status::unavailable("the relay is shutting down, or its clock was changed"))
         }
         // Nobody counts it any more, so what waits for the client is not to wait for ever.
         Some(End::GivesWay) => {
@@ -179,7 +179,7 @@ fn of_transport(status: Status) -> End {
     match status.code() {
         // A message that is too long, or not protobuf.
         tonic::Code::OutOfRange | tonic::Code::Internal | tonic::Code::InvalidArgument => {
-            End::Failed(Status::invalid_argument("the message cannot be read"))
+            End::Failed(Status::invalid_argument("malformed message"))
         }
         _ => End::Closed,
     }

@@ -259,7 +259,7 @@ async fn a_full_disk_is_one_line_in_the_log() {
     process.kill();
     let said: Vec<&str> = log.lines().filter(|line| line.contains("disk is")).collect();
     assert_eq!(said.len(), 1, "{log}");
-    assert!(said[0].contains("the disk is nearly full: nothing new is taken"), "{log}");
+    assert!(said[0].contains("the disk is nearly full: refusing new messages"), "{log}");
 }
 
 #[test]

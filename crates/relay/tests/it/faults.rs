@@ -153,5 +153,8 @@ async fn a_relay_that_cannot_write_any_more_ends() {
     // What is due is looked for every second.
     let ended = timeout(PATIENCE, served).await.expect("it ends by itself").expect("no panic");
     let line = ended.expect_err("it failed").to_string();
-    assert!(line.starts_with("nothing can be stored any more") && !line.contains('\n'), "{line}");
+    assert!(
+        line.starts_with("an internal error has stopped storage") && !line.contains('\n'),
+        "{line}"
+    );
 }

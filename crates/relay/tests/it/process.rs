@@ -183,11 +183,11 @@ fn mistakes_of_the_operator_are_one_line_each() {
         assert!(said.contains(says), "{said}");
         assert!(code == 2 || said.lines().count() == 1, "{said}");
     };
-    fails(&["run", "--data", data, "--listen", "127.0.0.1:0"], 1, "make one with");
+    fails(&["run", "--data", data, "--listen", "127.0.0.1:0"], 1, "create one with");
     let output = run(&["init", "--data", data]);
     assert!(output.status.success());
     assert!(text(&output.stdout).starts_with("key "));
-    fails(&["init", "--data", data], 1, "there is a key already");
+    fails(&["init", "--data", data], 1, "a relay key already exists");
     fails(&["run", "--data", data, "--authority", "x"], 2, "host:port");
     fails(&["run", "--data", data, "--tls-cert", "x"], 2, "--tls-key");
     let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");

@@ -116,18 +116,18 @@ async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_o
 
     // It finds out by itself.
     write(&renewed.files);
-    says("the certificate was read again");
+    says("reloaded the certificate");
     assert!(connect(process.address, &first).await.is_none());
     let mut after = connect(process.address, &renewed).await.expect("a handshake");
 
     // A broken one changes nothing, and who asks is answered at once.
     fs::write(&key, "").expect("our own folder");
     process.signal(Signal::HUP);
-    says("the certificate before stays");
+    says("keeping the previous one");
     assert!(connect(process.address, &renewed).await.is_some());
     write(&first.files);
     process.signal(Signal::HUP);
-    says("the certificate was read again");
+    says("reloaded the certificate");
     assert!(connect(process.address, &first).await.is_some());
 
     // Whoever was there all the time has noticed nothing.

@@ -185,7 +185,7 @@ fn a_read_only_disk_is_reported() {
     assert_eq!(
         error.to_string(),
         format!(
-            "{}: the disk or file cannot be written: make it writable and try again",
+            "{}: the disk or file is read-only: make it writable and try again",
             path.display()
         )
     );

@@ -125,7 +125,8 @@ fn a_newer_file_is_refused_and_left_alone() {
     assert_eq!(error, OpenError::Newer { what: "profile", found: 7, known: 2 });
     assert_eq!(
         error.to_string(),
-        "the profile was written by a newer torTalk (schema 7, this one knows 2): update torTalk"
+        "the profile was written by a newer torTalk (schema 7; this version supports 2): update \
+         torTalk"
     );
     assert!(before == snapshot(dir.path()), "a refused file was changed");
 }
@@ -146,7 +147,7 @@ fn a_foreign_file_is_refused_and_left_alone() {
         assert_eq!(std::fs::metadata(&path).unwrap().permissions(), rights, "{name}");
         assert_eq!(
             error.to_string(),
-            format!("{}: not the database of a profile: choose another path", path.display())
+            format!("{}: not a profile database: choose another path", path.display())
         );
         assert!(before == std::fs::read(&path).unwrap(), "{name} was changed");
     }

@@ -40,7 +40,7 @@ impl Message {
 
 /// What was read is no control protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("what answers does not speak as Tor's control port does")]
+#[error("the peer does not speak Tor's control protocol")]
 pub(crate) struct Garbled;
 
 /// Puts messages together from bytes that come in any pieces.

@@ -35,10 +35,10 @@ pub(crate) enum BridgeError {
         why: String,
     },
     /// More than anybody needs.
-    #[error("{0} bridges are more than {BRIDGES_MAX}: take some out")]
+    #[error("too many bridges ({0}, limit {BRIDGES_MAX}): remove some")]
     TooMany(usize),
     /// The program of a transport is not on this machine.
-    #[error("there is no program for the transport {name}")]
+    #[error("no program found for the transport {name}")]
     NoProgram {
         /// The transport.
         name: String,
@@ -152,18 +152,18 @@ fn bridge(line: &str) -> Result<Option<&str>, String> {
     let name = words.next_if(|word| is_name(word));
     let address = words.next().ok_or("it has no address; copy the whole line")?;
     if address.parse::<SocketAddr>().map_or(true, |address| address.port() == 0) {
-        return Err(format!("{address:?} is no address with a port, such as 192.0.2.1:443"));
+        return Err(format!("{address:?} is not an address with a port, such as 192.0.2.1:443"));
     }
     let print = words.next_if(|word| !word.contains('='));
     if let Some(print) = print
         && (print.len() != 40 || !print.bytes().all(|byte| byte.is_ascii_hexdigit()))
     {
-        return Err(format!("{print:?} is no fingerprint, which has 40 digits from 0 to F"));
+        return Err(format!("{print:?} is not a fingerprint of 40 hexadecimal digits"));
     }
     let mut arguments = Vec::new();
     for word in words {
         let argument = word.split_once('=').ok_or_else(|| {
-            format!("{word:?} is no argument, such as iat-mode=0; copy the whole line")
+            format!("{word:?} is not an argument such as iat-mode=0; copy the whole line")
         })?;
         arguments.push(argument);
     }
@@ -174,7 +174,7 @@ fn bridge(line: &str) -> Result<Option<&str>, String> {
             let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || b"+/".contains(&byte);
             if cert.len() != CERT_LETTERS || !cert.bytes().all(is_letter) {
                 return Err(format!(
-                    "its cert has {} letters in place of {CERT_LETTERS}; copy the whole line",
+                    "its cert has {} characters instead of {CERT_LETTERS}; copy the whole line",
                     cert.len()
                 ));
             }
@@ -186,7 +186,7 @@ fn bridge(line: &str) -> Result<Option<&str>, String> {
             return Err("its fingerprint is missing; copy the whole line".into());
         }
         None if !arguments.is_empty() => {
-            return Err("it has arguments and names no transport, such as obfs4".into());
+            return Err("it has arguments but no transport name, such as obfs4".into());
         }
         _ => {}
     }
@@ -204,14 +204,14 @@ fn transport(line: &str) -> Result<Transport, String> {
         Some("exec") => {
             let (program, arguments) = rest.split_once(' ').unwrap_or((rest, ""));
             if !Path::new(program).is_absolute() {
-                return Err(format!("{program:?} is no whole path of a program"));
+                return Err(format!("{program:?} is not an absolute path to a program"));
             }
             Way::Program(program.into(), arguments.trim().to_owned())
         }
         Some("socks4" | "socks5") if rest.parse::<SocketAddr>().is_ok() => {
             Way::Port(format!("{} {rest}", kind.unwrap_or_default()))
         }
-        _ => return Err(format!("{names} is to be followed by \"exec\" and a program")),
+        _ => return Err(format!("{names} must be followed by \"exec\" and a program")),
     };
     Ok(Transport { names, way })
 }
@@ -219,10 +219,10 @@ fn transport(line: &str) -> Result<Transport, String> {
 /// A line that Tor reads as one.
 fn whole(line: &str) -> Result<&str, String> {
     if line.len() > LINE_BYTES_MAX {
-        return Err(format!("it has {} letters; copy one line", line.len()));
+        return Err(format!("it is too long ({} characters); copy a single line", line.len()));
     }
     match line.chars().find(|letter| !(' '..='~').contains(letter)) {
-        Some(letter) => Err(format!("it has a {letter:?}, which no such line has")),
+        Some(letter) => Err(format!("it contains the invalid character {letter:?}")),
         None => Ok(line),
     }
 }
@@ -279,18 +279,18 @@ mod tests {
         for (line, why) in [
             ("", "it has no address"),
             ("obfs4", "it has no address"),
-            ("obfs4 bridge.example:443 cert=a", "\"bridge.example:443\" is no address"),
-            ("192.0.2.1", "\"192.0.2.1\" is no address"),
-            ("192.0.2.1:0", "\"192.0.2.1:0\" is no address"),
-            ("192.0.2.1:443 ABCDEF", "\"ABCDEF\" is no fingerprint"),
-            ("192.0.2.1:443 cert=a", "it has arguments and names no transport"),
+            ("obfs4 bridge.example:443 cert=a", "\"bridge.example:443\" is not an address"),
+            ("192.0.2.1", "\"192.0.2.1\" is not an address"),
+            ("192.0.2.1:0", "\"192.0.2.1:0\" is not an address"),
+            ("192.0.2.1:443 ABCDEF", "\"ABCDEF\" is not a fingerprint"),
+            ("192.0.2.1:443 cert=a", "it has arguments but no transport name"),
             ("obfs4 192.0.2.1:443 iat-mode=0", "cert= is missing"),
-            (&cut, "its cert has 69 letters in place of 70"),
+            (&cut, "its cert has 69 characters instead of 70"),
             (&format!("obfs4 192.0.2.1:443 cert={CERT}"), "iat-mode= must be"),
-            (&format!("obfs4 192.0.2.1:443 {PRINT} cert={CERT} x"), "\"x\" is no argument"),
+            (&format!("obfs4 192.0.2.1:443 {PRINT} cert={CERT} x"), "\"x\" is not an argument"),
             ("snowflake 192.0.2.3:80 url=https://a.example/", "its fingerprint is missing"),
-            ("192.0.2.1:443\nUseBridges 0", "it has a '\\n'"),
-            (&long, "it has 2014 letters"),
+            ("192.0.2.1:443\nUseBridges 0", "it contains the invalid character '\\n'"),
+            (&long, "it is too long (2014 characters)"),
         ] {
             let Err(error) = read(&["192.0.2.9:443", line], &[]) else { panic!("{line} is taken") };
             let said = error.to_string();
@@ -305,9 +305,9 @@ mod tests {
     fn a_bad_transport_is_named_with_what_is_wrong() {
         for (line, why) in [
             ("", "it does not begin with a name"),
-            ("obfs4", "obfs4 is to be followed by"),
-            ("obfs4 exec obfs4proxy", "\"obfs4proxy\" is no whole path"),
-            ("obfs4 socks5 here", "obfs4 is to be followed by"),
+            ("obfs4", "obfs4 must be followed by"),
+            ("obfs4 exec obfs4proxy", "\"obfs4proxy\" is not an absolute path"),
+            ("obfs4 socks5 here", "obfs4 must be followed by"),
         ] {
             let Err(error) = read(&[], &[line]) else { panic!("{line} is taken") };
             let said = error.to_string();

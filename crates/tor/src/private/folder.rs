@@ -36,10 +36,10 @@ pub(crate) enum Ports {
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum FolderError {
     /// Another program has it.
-    #[error("another program works in {}", .0.display())]
+    #[error("another process is using {}", .0.display())]
     InUse(PathBuf),
     /// The system does not let it be made or read.
-    #[error("{}: {error}: look at the folder's rights", path.display())]
+    #[error("{}: {error}: check the folder's permissions", path.display())]
     Io {
         /// The file.
         path: PathBuf,
@@ -148,7 +148,7 @@ impl Drop for Folder {
         if let Some(sockets) = self.sockets.as_ref().filter(|path| **path != self.root)
             && let Err(error) = fs::remove_dir_all(sockets)
         {
-            tracing::debug!(%error, "a folder for sockets stays behind");
+            tracing::debug!(%error, "cannot remove the socket folder");
         }
     }
 }
@@ -173,7 +173,7 @@ fn folder_for_sockets(root: &Path) -> Result<PathBuf, FolderError> {
             _ => builder().create(&path),
         }
     } else {
-        Err(io::Error::new(io::ErrorKind::InvalidFilename, "too long for a socket"))
+        Err(io::Error::new(io::ErrorKind::InvalidFilename, "the path is too long for a socket"))
     };
     match made {
         Ok(()) => Ok(path),

@@ -168,7 +168,7 @@ fn command(service: &Service, clients: &[&[u8; 32]]) -> Result<Zeroizing<String>
     };
     // This command has no quotes.
     if !target.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'"') {
-        let said = "the path of an onion service's socket must have no blanks".into();
+        let said = "the socket path of an onion service must not contain spaces".into();
         return Err(ControlError::Refused { code: 512, said });
     }
     let key = expanded(&service.seed);

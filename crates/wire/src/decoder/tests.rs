@@ -106,7 +106,7 @@ fn an_unknown_critical_type_is_refused_before_its_body_comes() {
     assert_eq!(decode_in(&[], &[0, 0, 1, 0, 0x80, 0x3f]), error);
     assert_eq!(
         error.map_err(|e| e.to_string()),
-        Err::<Vec<Frame>, _>("frame type 0x803f is critical and not known".to_owned())
+        Err::<Vec<Frame>, _>("unknown critical frame type 0x803f".to_owned())
     );
 }
 

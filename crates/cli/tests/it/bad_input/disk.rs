@@ -14,7 +14,7 @@ fn a_profile_that_cannot_be_written() {
     profile.run(&["init"]).ok();
     profile.add(&bob, "Bob");
     disk.remount("ro");
-    let line = "{dir}: the disk or file cannot be written: make it writable and try again";
+    let line = "{dir}: the disk or file is read-only: make it writable and try again";
     for arguments in [&["status"][..], &["run"], &["send", "Bob", "x"], &["passphrase", "set"]] {
         Row { what: "read-only", arguments, code: 1, line }.check(&profile);
     }

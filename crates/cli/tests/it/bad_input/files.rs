@@ -168,10 +168,11 @@ fn keys() {
 
 #[test]
 fn database() {
-    const DAMAGED: &str = "{dir}/store.sqlite: the database is damaged: save what can be read of \
-                           it with `tortalk repair`, or put a backup in its place";
-    const MISSING: &str = "{dir}/store.sqlite: contacts and messages are not there: put the file \
-                           back, or a backup of it, or go on without them with `tortalk repair`";
+    const DAMAGED: &str = "{dir}/store.sqlite: the database is damaged: recover what is readable \
+                           with `tortalk repair`, or restore a backup";
+    const MISSING: &str = "{dir}/store.sqlite: the database of contacts and messages is missing: \
+                           restore the file or a backup, or continue without it with `tortalk \
+                           repair`";
     table(
         "store.sqlite",
         &[
@@ -184,20 +185,20 @@ fn database() {
                 "another profile's",
                 Damage::Foreign,
                 3,
-                "{dir}/store.sqlite: does not open with this profile's key: put this profile's \
-                 own database in its place, or go on without it with `tortalk repair`",
+                "{dir}/store.sqlite: cannot be decrypted with this profile's key: restore this \
+                 profile's own database, or continue without it with `tortalk repair`",
             ),
             (
                 "another program's",
                 Damage::Put(68, &[1, 2, 3, 4]),
                 3,
-                "{dir}/store.sqlite: not the database of a profile: choose another path",
+                "{dir}/store.sqlite: not a profile database: choose another path",
             ),
             (
                 "newer",
                 Damage::Put(60, &999_u32.to_be_bytes()),
                 3,
-                "the profile was written by a newer torTalk (schema 999, this one knows 4): \
+                "the profile was written by a newer torTalk (schema 999; this version supports 4): \
                  update torTalk",
             ),
         ],
@@ -261,11 +262,16 @@ fn a_folder_that_is_no_place_for_a_profile() {
     let fresh = home.folder("fresh");
     let long = "x".repeat(65);
     for (what, name, line) in [
-        ("a name too long", &*long, "the name is 65 bytes long, at most 64: choose another name"),
+        (
+            "a name too long",
+            &*long,
+            "the name is too long (65 bytes, limit 64: choose another name)",
+        ),
         (
             "a name that turns the line round",
             "a\u{202e}b",
-            "the name contains U+202E, which is not shown or moves what is: choose another name",
+            "the name contains U+202E, an invisible or text-reordering character: choose another \
+             name",
         ),
     ] {
         Row { what, arguments: &["init", "--name", name], code: 65, line }.check(&fresh);

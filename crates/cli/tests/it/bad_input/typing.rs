@@ -36,7 +36,7 @@ fn addresses_with_typing_errors() {
     let doubled = format!("{address}{}", &address[5..]);
     let newer = newer_address();
     let endless = format!("mesh:{}", "a".repeat(5000));
-    let sum = "the address has a typing error: its checksum does not match; copy it again whole";
+    let sum = "the invite has a typo: its checksum does not match; copy the whole invite again";
     let rows: &[(&str, &[&str], i32, &str)] = &[
         ("checksum", &["contacts", "add", &mistyped], 65, sum),
         ("checksum, in send", &["send", &mistyped, "x"], 65, sum),
@@ -44,61 +44,61 @@ fn addresses_with_typing_errors() {
             "a letter that none has",
             &["contacts", "add", &foreign_letter],
             65,
-            "the address has a typing error: no address contains `0`; copy it again whole",
+            "the invite has a typo: `0` is not a valid character; copy the whole invite again",
         ),
         (
             "cut off",
             &["contacts", "add", cut],
             65,
-            "the end of the address is missing; copy it again whole",
+            "the end of the invite is missing; copy the whole invite again",
         ),
         (
             "more behind it",
             &["contacts", "add", &doubled],
             65,
-            "there is something behind the end of the address; copy the address alone",
+            "there is extra text after the invite; copy only the invite",
         ),
         (
             "newer",
             &["contacts", "add", &newer],
             65,
-            "the address was made by a newer torTalk (layout 2); update this one to use it",
+            "the invite was created by a newer torTalk (layout 2); update torTalk to use it",
         ),
         (
             "far too long",
             &["contacts", "add", &endless],
             65,
-            "this is far too long for a torTalk address; copy the address alone",
+            "too long to be a torTalk invite; copy only the invite",
         ),
         (
             "nothing in it",
             &["contacts", "add", "mesh:"],
             65,
-            "the end of the address is missing; copy it again whole",
+            "the end of the invite is missing; copy the whole invite again",
         ),
         (
             "foreign",
             &["contacts", "add", "https://example.org/bob"],
             65,
-            "this is no torTalk address: an address begins with `mesh:`; copy it again whole",
+            "not a torTalk invite: an invite starts with `mesh:`; copy the whole invite again",
         ),
         (
             "a name",
             &["add", "Carol"],
             65,
-            "this is no torTalk address: an address begins with `mesh:`; copy it again whole",
+            "not a torTalk invite: an invite starts with `mesh:`; copy the whole invite again",
         ),
         (
             "damaged, in brackets",
             &["send", &format!("<{cut}>"), "x"],
             65,
-            "the end of the address is missing; copy it again whole",
+            "the end of the invite is missing; copy the whole invite again",
         ),
         (
             "two",
             &["add", &format!("{address}\n{}", home.profile("dave").address())],
             65,
-            "there are two different torTalk addresses in this text; give one of them alone",
+            "this text contains two different torTalk invites; give only one",
         ),
     ];
     check_all(&profile, rows);
@@ -197,13 +197,18 @@ fn people_texts_and_files_that_are_not_usable() {
             "nobody is called `Carol`: `tortalk contacts list` shows the names, `tortalk nearby` \
              who is here",
         ),
-        ("no contact", &["send", &stranger, "x"], 5, "this is not a contact yet: add them first"),
+        (
+            "no contact",
+            &["send", &stranger, "x"],
+            5,
+            "this person is not a contact yet: add them first",
+        ),
         ("blocked", &["send", &bobs[1], "x"], 65, "this contact is blocked: unblock them first"),
         (
             "oneself",
             &["contacts", "add", &own],
             65,
-            "this is your own address: give the address of somebody else",
+            "this is your own identity: give the address of somebody else",
         ),
         ("no text", &["send", &bobs[0], ""], 65, "the text is empty: write something"),
         (
@@ -216,21 +221,19 @@ fn people_texts_and_files_that_are_not_usable() {
             "too much for a request",
             &["add", &stranger, "--text", &long],
             65,
-            "the text has 1025 bytes; at most 1024 fit in a contact request: write less",
+            "the contact request is too long (1025 bytes, limit 1024): shorten the text",
         ),
         (
             "nobody who asks",
             &["requests", "accept", &stranger],
             5,
-            "nobody with this number asks to be your contact: `tortalk requests list` shows who \
-             does",
+            "no contact request from this torTalk number: `tortalk requests list` shows who does",
         ),
         (
             "nobody who asks, to be declined",
             &["requests", "decline", &bobs[0]],
             5,
-            "nobody with this number asks to be your contact: `tortalk requests list` shows who \
-             does",
+            "no contact request from this torTalk number: `tortalk requests list` shows who does",
         ),
         (
             "a stranger's own name",
@@ -243,21 +246,27 @@ fn people_texts_and_files_that_are_not_usable() {
             "nobody to be removed",
             &["contacts", "remove", &stranger],
             5,
-            "this is not a contact yet: add them first",
+            "this person is not a contact yet: add them first",
         ),
         (
             "not blocked",
             &["contacts", "unblock", &stranger],
             5,
-            "this is not a contact yet: add them first",
+            "this person is not a contact yet: add them first",
         ),
         (
             "a name that moves the cursor",
             &["contacts", "rename", &bobs[0], "x\x1b[2J"],
             65,
-            "the name contains U+001B, which is not shown or moves what is: choose another name",
+            "the name contains U+001B, an invisible or text-reordering character: choose another \
+             name",
         ),
-        ("no name", &["contacts", "rename", &bobs[0], ""], 65, "a contact needs a name: give one"),
+        (
+            "no name",
+            &["contacts", "rename", &bobs[0], ""],
+            65,
+            "the contact name is empty: enter a name",
+        ),
         (
             "no card, and no text",
             &["contacts", "import", "picture"],

@@ -106,7 +106,7 @@ fn two_that_differ_are_not_chosen_from() {
     }
     assert_eq!(
         InviteError::Several.to_string(),
-        "there are two different torTalk addresses in this text; give one of them alone"
+        "this text contains two different torTalk invites; give only one"
     );
 }
 
