@@ -95,7 +95,7 @@ impl Context {
                 if self.passphrase_file.is_some() || tries == TRIES {
                     return Err(NoPassphrase::None);
                 }
-                crate::output::warn("wrong passphrase: try again");
+                crate::output::warn("the passphrase is wrong: try again");
             }
             tries += 1;
             let passphrase = match &self.passphrase_file {

@@ -57,7 +57,7 @@ mod tests {
         let day = written_and_came(written, written + 86_400_000);
         assert_eq!(day.len(), "sent 2026-09-21 14:13, received 2026-09-22 14:13".len(), "{day}");
         assert_eq!(written_and_came(written, written).len(), "sent 14:13, received 14:13".len());
-        assert_eq!(written_and_came(u64::MAX, u64::MAX), "written ?, came ?");
+        assert_eq!(written_and_came(u64::MAX, u64::MAX), "sent ?, received ?");
     }
 
     #[test]

@@ -355,12 +355,14 @@ mod tests {
         assert_eq!(line(up), "relay http://127.0.0.1:7 is up");
         let down =
             NodeEvent::RelayDown { url: url(), state: RelayState::Unreachable, reason: None };
-        assert!(line(down).starts_with("relay http://127.0.0.1:7 is not reached: "));
+        assert!(line(down).starts_with("relay http://127.0.0.1:7 is unreachable: "));
         let of_ours = NodeEvent::RelayClockDiffers { url: Some(url()), offset_ms: -7_200_000 };
         assert!(
             line(of_ours).starts_with("the clock of relay http://127.0.0.1:7 is 2 hours behind")
         );
         let of_others = NodeEvent::RelayClockDiffers { url: None, offset_ms: 7_200_000 };
-        assert!(line(of_others).starts_with("the clock of somebody's relay is 2 hours ahead of"));
+        assert!(
+            line(of_others).starts_with("the clock of another user's relay is 2 hours ahead of")
+        );
     }
 }

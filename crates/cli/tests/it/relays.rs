@@ -132,8 +132,8 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
              update the key there if it has changed"
         ),
         format!(
-            "{nobody} is unreachable (nothing listens there): check that it is running and that \
-             its address is correct"
+            "{nobody} is unreachable (connection refused): check that it is running and that its \
+             address is correct"
         ),
         format!(
             "{something_else} is not a compatible relay, or does not serve this host name: check \
@@ -178,8 +178,8 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     other.settings(&format!("[[relays]]\nurl = \"{gone}\"\n"));
     let alone = other.run(&["address"]);
     let line = format!(
-        "tortalk: relay {gone} is unreachable (nothing listens there): check that it is running \
-         and that its address is correct; until then this invite works only on the local network\n"
+        "tortalk: relay {gone} is unreachable (connection refused): check that it is running and \
+         that its address is correct; until then this invite works only on the local network\n"
     );
     assert_eq!((alone.code, alone.stderr), (Some(0), line));
     assert!(alone.stdout.starts_with("mesh:") && alone.stdout.lines().count() == 1);

@@ -260,11 +260,11 @@ mod tests {
         assert!(clock(None).starts_with("the system clock is wrong"));
         assert!(clock(Some(i64::MIN)).contains("days slow"));
         assert!(line(&starting(HeldUp::Blocked)).contains("`bridges` under [tor]"));
-        assert!(line(&missing(MissingTor::NotTor)).contains("another program and not Tor"));
+        assert!(line(&missing(MissingTor::NotTor)).contains("another program is listening at"));
         assert!(line(&missing(MissingTor::NotRunning)).contains("at 127.0.0.1:1"));
         let said = Some("a\nb\x1b[2J".to_owned());
         let odd = line(&TorLine { said, ..starting(HeldUp::Stalled) });
-        assert!(odd.ends_with("it says: a\u{fffd}b\u{fffd}[2J"), "{odd}");
+        assert!(odd.ends_with("it reports: a\u{fffd}b\u{fffd}[2J"), "{odd}");
         assert!(line(&missing(MissingTor::Other)).contains("update"));
     }
 
@@ -281,7 +281,7 @@ mod tests {
             found.0.remove(0).line
         };
         assert!(said("127.0.0.1").contains(&format!("process {}", std::process::id())));
-        assert!(said("192.0.2.1").contains("is another program and not Tor"));
+        assert!(said("192.0.2.1").contains("another program is listening at"));
     }
 
     #[test]

@@ -45,7 +45,7 @@ fn both_ways(offset_s: i64, wrong_from_the_beginning: bool) {
         assert!(lines[0].contains(": hi") && lines[1].contains(": ho"), "{shown}");
         let theirs = format!("  {writer}: ");
         let line = lines.iter().find(|line| line.contains(&theirs)).expect("they wrote");
-        assert!(line.contains("[written ") && line.ends_with(", new]"), "{shown}");
+        assert!(line.contains("[sent ") && line.ends_with(", new]"), "{shown}");
     }
 }
 

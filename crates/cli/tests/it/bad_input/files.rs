@@ -218,7 +218,7 @@ fn passphrase() {
         (
             "wrong",
             &["status", "--passphrase-file", "wrong"][..],
-            "{dir}/identity.bin: wrong passphrase: try again",
+            "{dir}/identity.bin: the passphrase is wrong: try again",
         ),
         (
             "missing",
@@ -239,7 +239,7 @@ fn passphrase() {
         (
             "wrong, for a new one",
             &["passphrase", "set", "--passphrase-file", "wrong", "--new-passphrase-file", "right"],
-            "{dir}/identity.bin: wrong passphrase: try again",
+            "{dir}/identity.bin: the passphrase is wrong: try again",
         ),
     ];
     for (what, arguments, line) in rows {
@@ -265,7 +265,7 @@ fn a_folder_that_is_no_place_for_a_profile() {
         (
             "a name too long",
             &*long,
-            "the name is too long (65 bytes, limit 64: choose another name)",
+            "the name is too long (65 bytes, limit 64): choose another name",
         ),
         (
             "a name that turns the line round",

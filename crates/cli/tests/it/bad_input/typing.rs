@@ -210,7 +210,7 @@ fn people_texts_and_files_that_are_not_usable() {
             65,
             "this is your own identity: give the address of somebody else",
         ),
-        ("no text", &["send", &bobs[0], ""], 65, "the text is empty: write something"),
+        ("no text", &["send", &bobs[0], ""], 65, "the message is empty: write something"),
         (
             "a text that is too large",
             &["send", &bobs[0], &large],

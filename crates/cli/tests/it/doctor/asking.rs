@@ -58,7 +58,7 @@ fn a_profile_with_a_passphrase() {
     assert_eq!(first_line(&looks, 0), "no problems found");
     let looks = profile.run(&["doctor", "--passphrase-file", "wrong"]);
     let identity = profile.dir.join("identity.bin");
-    let line = format!("{}: wrong passphrase: try again", identity.display());
+    let line = format!("{}: the passphrase is wrong: try again", identity.display());
     assert_eq!(first_line(&looks, 1), line);
 }
 
