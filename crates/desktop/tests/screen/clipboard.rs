@@ -21,6 +21,8 @@ fn an_invite_is_exchanged_as_text() {
     app.key("Escape");
     app.wait_for_absence("Select all");
     app.click_with(Button::Right, "Their invite");
+    // Until the menu is open, "Paste" would match the "Paste image" button.
+    app.wait_for("Select all");
     app.click("Paste");
     app.wait_for_value("Their invite", &invite);
     app.wait_for("This is your own invite");
