@@ -11,6 +11,8 @@ use rusqlite::{Connection, OpenFlags, TransactionBehavior};
 use crate::schema::Sharing;
 use crate::{Erasure, Migration, Schema, StoreFault};
 
+/// False in a browser, where files exist only inside SQLite's virtual file system.
+const HAS_FILE_SYSTEM: bool = cfg!(not(all(target_family = "wasm", target_os = "unknown")));
 /// How long a statement waits for another process's lock.
 pub const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
 /// Pages in the write-ahead log before it is copied into the file: 4 MiB.
@@ -103,8 +105,11 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     let sql = |error: rusqlite::Error| fault(StoreFault::of(&error));
 
     // An absolute path cannot be taken for a `file:` URI.
-    let path = &std::path::absolute(path).map_err(|error| fault(StoreFault::of_io(&error)))?;
-    prepare_file(path).map_err(fault)?;
+    let absolute = if HAS_FILE_SYSTEM { std::path::absolute(path) } else { Ok(path.to_owned()) };
+    let path = &absolute.map_err(|error| fault(StoreFault::of_io(&error)))?;
+    if HAS_FILE_SYSTEM {
+        prepare_file(path).map_err(fault)?;
+    }
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let mut connection = Connection::open_with_flags(path, flags).map_err(sql)?;
     // SQLite falls back to reading alone without a word.
@@ -119,7 +124,9 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     }
     restrict(&connection).map_err(sql)?;
     let found = recognise(&connection, path, schema)?;
-    restrict_existing(path).map_err(|error| fault(StoreFault::of_io(&error)))?;
+    if HAS_FILE_SYSTEM {
+        restrict_existing(path).map_err(|error| fault(StoreFault::of_io(&error)))?;
+    }
     configure(&connection, schema.erasure).map_err(sql)?;
     check_cheaply(&connection).map_err(fault)?;
     migrate(&mut connection, path, schema, found)?;
