@@ -362,7 +362,7 @@ impl RequestLine {
     pub fn parse(line: &[u8]) -> Result<Self, (Option<u64>, RequestError)> {
         let bad = |id, why: String| {
             let why = one_line(&why);
-            let message = format!("{why}: write a line like {{\"id\":1,\"do\":\"status\"}}");
+            let message = format!("{why}: expected a line such as {{\"id\":1,\"do\":\"status\"}}");
             (id, RequestError::new(ErrorKind::BadRequest, message))
         };
         let mut fields: Map<String, Value> = serde_json::from_slice(line)

@@ -85,7 +85,7 @@ impl BeaconSender {
                 }
                 Err(error) => {
                     shared.counts.failed(key);
-                    tracing::debug!(?key, %error, "no beacon on this interface");
+                    tracing::debug!(?key, %error, "cannot send a beacon on this interface");
                 }
             }
         }
@@ -176,7 +176,8 @@ impl Follower {
             match self.open(key) {
                 Ok(()) => gained = true,
                 Err(error) => {
-                    tracing::debug!(?key, %error, "no beacons on this interface for now");
+                    tracing::debug!(?key, %error, "beacons are temporarily unavailable on this \
+                        interface");
                     complete = false;
                 }
             }
@@ -264,7 +265,7 @@ fn heard(
 /// Reports a hint; a full channel loses it, and it will come again.
 pub(crate) fn tell(events: &mpsc::Sender<DiscoveryEvent>, event: DiscoveryEvent) {
     if let Err(error) = events.try_send(event) {
-        tracing::debug!(%error, "a hint was dropped");
+        tracing::debug!(%error, "dropped a discovery hint");
     }
 }
 

@@ -40,7 +40,9 @@ impl InterfaceWatch {
     ) -> Self {
         // Before the first look: what changes after it is told.
         let changes = Changes::start()
-            .inspect_err(|error| tracing::debug!(%error, "the system does not tell of changes"))
+            .inspect_err(
+                |error| tracing::debug!(%error, "network change notifications are unavailable"),
+            )
             .ok();
         let networks = Networks::new(*safety.borrow_and_update(), trusted);
         let now = look(&networks, &choice).unwrap_or_default();
@@ -84,7 +86,7 @@ async fn follow(
             () = tokio::time::sleep_until(next) => {}
             told = told(changes.as_mut(), looked + PAUSE) => {
                 if let Err(error) = told {
-                    tracing::debug!(%error, "the system tells no more of changes");
+                    tracing::debug!(%error, "network change notifications have stopped");
                     changes = None;
                 }
             }
@@ -94,7 +96,7 @@ async fn follow(
             }
         }
         if let Err(error) = look(&networks, &choice) {
-            tracing::debug!(%error, "the interfaces cannot be listed");
+            tracing::debug!(%error, "cannot list the network interfaces");
         }
         looked = Instant::now();
     }
@@ -116,7 +118,7 @@ fn look(networks: &Networks, choice: &InterfaceChoice) -> io::Result<Vec<Interfa
     let attached = chosen.as_ref().ok().and_then(|chosen| {
         let indices = chosen.iter().map(|interface| interface.index).collect();
         networks::look(&indices)
-            .inspect_err(|error| tracing::debug!(%error, "the gateways cannot be listed"))
+            .inspect_err(|error| tracing::debug!(%error, "cannot list the gateways"))
             .ok()
     });
     // Where the system does not answer, what was known stays: sockets are not closed for a

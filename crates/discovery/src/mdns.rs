@@ -116,7 +116,8 @@ async fn run(shared: Arc<Shared>, interfaces: watch::Receiver<Usable>) {
                     tasks.insert(key.clone(), Task::spawn(talking));
                 }
                 Err(error) => {
-                    tracing::debug!(?key, %error, "no mDNS on this interface for now");
+                    tracing::debug!(?key, %error, "mDNS is temporarily unavailable on this \
+                        interface");
                     complete = false;
                 }
             }

@@ -100,7 +100,7 @@ pub enum Gateway {
 #[non_exhaustive]
 pub enum TrustError {
     /// No such interface is up, or it is loopback.
-    #[error("`{interface}` is on no network: {}", others(there))]
+    #[error("`{interface}` is not connected to a network: {}", others(there))]
     NoNetwork {
         /// What was looked for.
         interface: String,
@@ -109,8 +109,8 @@ pub enum TrustError {
     },
     /// The gateway's link-layer address is not known.
     #[error(
-        "it is not known yet which network `{interface}` is on: its router has not answered; try \
-         again when something on the internet was reached"
+        "cannot identify the network on `{interface}` yet: its router has not responded; try again \
+         after connecting to something on the internet"
     )]
     NotKnownYet {
         /// The interface.
@@ -118,7 +118,8 @@ pub enum TrustError {
     },
     /// No more networks can be trusted.
     #[error(
-        "{TRUSTED_MAX} networks are trusted already: take one out of `trusted` in settings.toml"
+        "too many trusted networks (limit {TRUSTED_MAX}): remove one from `trusted` in \
+         settings.toml"
     )]
     TooMany,
 }
@@ -126,7 +127,7 @@ pub enum TrustError {
 fn others(there: &[String]) -> String {
     match there {
         [] => "connect it to one".to_owned(),
-        there => format!("name one of {}", there.join(", ")),
+        there => format!("choose one of {}", there.join(", ")),
     }
 }
 

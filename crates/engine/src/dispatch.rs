@@ -17,7 +17,7 @@ impl<D: Driver> Engine<D> {
             self.core.state.settled();
         }
         if batch.open && self.core.state.store_works() {
-            tracing::info!("the store works again");
+            tracing::info!("storage has recovered");
             self.tell(NodeEvent::StoreWorks);
         }
         for (error, responder) in batch.refused {
@@ -35,7 +35,7 @@ impl<D: Driver> Engine<D> {
     /// Something that belongs to what is committed cannot be read. That is no reason to
     /// take anything back; what is damaged ends the node when all else is said.
     pub(crate) fn cannot_read(&mut self, error: StoreError) {
-        tracing::error!("what was stored cannot be read again: {error}");
+        tracing::error!("cannot read back committed data: {error}");
         if is_beyond_use(&error) {
             self.beyond_use.get_or_insert(error);
         }

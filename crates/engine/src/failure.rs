@@ -17,7 +17,7 @@ impl<D: Driver> Engine<D> {
         // The connection may be in any state; what counts is that nothing of the
         // batch stays.
         if batch.open && self.core.store.rollback().is_err() {
-            tracing::debug!("nothing was left to roll back");
+            tracing::debug!("no transaction to roll back");
         }
         let line = error.to_string();
         let refusal = store_failed(&error);
@@ -44,7 +44,7 @@ impl<D: Driver> Engine<D> {
 
 /// What somebody is told whose request the store did not take.
 pub(crate) fn store_failed(error: &StoreError) -> RequestError {
-    RequestError::new(ErrorKind::StoreFailed, format!("nothing was stored: {error}"))
+    RequestError::new(ErrorKind::StoreFailed, format!("nothing was saved: {error}"))
 }
 
 /// Whether no pause will mend it.

@@ -39,7 +39,7 @@ pub enum QueryError {
 impl QueryError {
     /// The error for a request that neither the engine nor its host implements.
     pub fn unsupported() -> Self {
-        let message = "this version cannot answer that: update it";
+        let message = "this version does not support that request: update torTalk";
         Self::Refused(RequestError::new(ErrorKind::BadRequest, message))
     }
 
@@ -72,7 +72,7 @@ impl From<QueryError> for RequestError {
         match error {
             QueryError::Refused(error) => error,
             QueryError::Store(error) => {
-                Self::new(ErrorKind::StoreFailed, format!("this cannot be read: {error}"))
+                Self::new(ErrorKind::StoreFailed, format!("cannot read the database: {error}"))
             }
         }
     }
@@ -125,7 +125,8 @@ impl<D: Driver> Engine<D> {
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { below: Some(_), after: Some(_), .. } => {
-                let message = "`below` and `after` are two orders: give one of them";
+                let message =
+                    "`below` and `after` use different sort orders: give only one of them";
                 Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)))
             }
             Request::History { with, before, below, after, limit, search } => {
@@ -202,7 +203,7 @@ impl<D: Driver> Engine<D> {
     // req: REQ-37
     fn renew_address(&mut self) -> Result<Response, QueryError> {
         self.driver.keys().renew_address(&mut *self.entropy).map_err(|error| {
-            let message = format!("the address is the old one: {error}");
+            let message = format!("the invite was not replaced: {error}");
             QueryError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
         self.reload_keyring();
@@ -212,7 +213,7 @@ impl<D: Driver> Engine<D> {
 
     fn own_card(&self) -> Result<Response, QueryError> {
         let cards = self.core.store.own_cards()?.ok_or_else(|| {
-            let message = "there is no card yet: ask again in a moment";
+            let message = "your contact card is not ready yet: try again in a moment";
             QueryError::Refused(RequestError::new(ErrorKind::Other, message))
         })?;
         let (_, contact) = cards;
@@ -222,7 +223,7 @@ impl<D: Driver> Engine<D> {
     fn safety_number(&mut self, who: &str) -> Result<Response, QueryError> {
         let (identity, me) = (self.who(who)?, self.me());
         if identity == me {
-            let message = "this is your own address: a safety number is for two people";
+            let message = "this is your own identity: a safety number needs two people";
             return Err(QueryError::Refused(RequestError::new(ErrorKind::Yourself, message)));
         }
         let verified = self.core.contact(&identity)?.is_some_and(|contact| contact.verified);
@@ -300,7 +301,7 @@ impl<D: Driver> Engine<D> {
 
     fn message(&mut self, id: &str) -> Result<Response, QueryError> {
         let no_such = || {
-            let message = "there is no such message: `history` shows the ids";
+            let message = "no such message: `history` shows the ids";
             QueryError::Refused(RequestError::new(ErrorKind::NoSuchMessage, message))
         };
         let entry = self.core.store.message(&message_id(id)?)?.ok_or_else(no_such)?;
@@ -325,6 +326,6 @@ impl<D: Driver> Engine<D> {
 }
 
 fn not_a_contact() -> QueryError {
-    let message = "this is not a contact yet: add them first";
+    let message = "this person is not a contact yet: add them first";
     QueryError::Refused(RequestError::new(ErrorKind::NotAContact, message))
 }

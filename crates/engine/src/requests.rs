@@ -183,7 +183,7 @@ impl<D: Driver> Engine<D> {
         }
         let now = self.driver.now().wall;
         self.driver.keys().renew_contact_secrets(now, &mut *self.entropy).map_err(|error| {
-            let message = format!("nobody is {parted}: {error}");
+            let message = format!("no one was {parted}: {error}");
             PlanError::Refused(RequestError::new(ErrorKind::KeysFailed, message))
         })?;
         self.reload_keyring();
@@ -251,8 +251,7 @@ impl<D: Driver> Engine<D> {
 /// The id of a message as it is written.
 pub(crate) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
     let no_such = || {
-        let message = "there is no such message: an id has 64 hexadecimal digits, as `history` \
-                       shows it";
+        let message = "no such message: an id is 64 hexadecimal digits, as shown by `history`";
         PlanError::Refused(RequestError::new(ErrorKind::NoSuchMessage, message))
     };
     hex::decode(digits.trim()).map(MessageId::from_bytes).ok_or_else(no_such)
@@ -261,7 +260,7 @@ pub(crate) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
 fn decode_card(base64: &str) -> Result<Vec<u8>, PlanError> {
     let compact: Vec<u8> = base64.bytes().filter(|byte| !byte.is_ascii_whitespace()).collect();
     BASE64.decode(&compact).map_err(|_| {
-        let message = "the card is not whole: ask for the file again and import it as it is";
+        let message = "the card is incomplete: ask for the file again and import it unchanged";
         PlanError::Refused(RequestError::new(ErrorKind::BadCard, message))
     })
 }
@@ -286,16 +285,16 @@ pub(crate) const fn visible(value: Visibility) -> Visible {
 fn command_error(error: &CommandError) -> RequestError {
     let (kind, what_to_do) = match error {
         CommandError::NotAContact => (ErrorKind::NotAContact, ""),
-        CommandError::Yourself => (ErrorKind::Yourself, ": give the address of somebody else"),
+        CommandError::Yourself => (ErrorKind::Yourself, ": use someone else's invite"),
         CommandError::Blocked | CommandError::GivenUp => (ErrorKind::Blocked, ""),
         CommandError::TextTooLong { .. } => (ErrorKind::TextTooLong, ""),
-        CommandError::TextEmpty => (ErrorKind::TextEmpty, ": write something"),
+        CommandError::TextEmpty => (ErrorKind::TextEmpty, ": enter some text"),
         CommandError::Name(_) => (ErrorKind::BadName, ": choose another name"),
         CommandError::NameEmpty => (ErrorKind::BadName, ""),
         CommandError::Card(_) => (ErrorKind::BadCard, ": ask for the file again"),
         CommandError::CardOutdated => (ErrorKind::CardOutdated, ": there is nothing to do"),
         CommandError::NoSuchRequest => {
-            (ErrorKind::NoSuchRequest, ": `tortalk requests list` shows who does")
+            (ErrorKind::NoSuchRequest, ": `tortalk requests list` shows the pending requests")
         }
         CommandError::RequestTooLong { .. } => (ErrorKind::TextTooLong, ""),
         CommandError::NoSuchMessage => (ErrorKind::NoSuchMessage, ": `history` shows the ids"),

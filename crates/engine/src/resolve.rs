@@ -15,21 +15,21 @@ const NAMED_MAX: usize = 4;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum WhoError {
     #[error(
-        "nobody is called `{0}`: `tortalk contacts list` shows the names, `tortalk nearby` who is \
-         here"
+        "no one is named `{0}`: see `tortalk contacts list` for your contacts, or `tortalk nearby` \
+         for people nearby"
     )]
     Unknown(String),
     #[error(
-        "no torTalk number here begins with `{0}`: `tortalk contacts list`, `tortalk nearby` and \
-         `tortalk requests list` show who there is"
+        "no known torTalk number starts with `{0}`: see `tortalk contacts list`, `tortalk nearby` \
+         or `tortalk requests list`"
     )]
     UnknownDigits(String),
     #[error(
-        "nobody is called `{0}`, and {DIGITS_MIN} digits of a torTalk number are needed: give more \
-         of them"
+        "no one is named `{0}`, and a torTalk number needs at least {DIGITS_MIN} digits: give more \
+         digits"
     )]
     FewDigits(String),
-    #[error("`{who}` can be {candidates}: write one of these")]
+    #[error("`{who}` is ambiguous: use {candidates}")]
     Ambiguous { who: String, candidates: String },
     #[error("{0}")]
     Address(#[from] InviteError),

@@ -46,7 +46,9 @@ impl<D: Driver> Engine<D> {
     /// Gives the store of a copy an id of its own, in a transaction before all others.
     pub(crate) fn renew_store(&mut self, batch: &Batch<D>) -> Result<(), StoreError> {
         if self.copied == Copied::Found && !batch.open {
-            tracing::info!("this profile was put back or copied: contacts are asked for the rest");
+            tracing::info!(
+                "this profile was restored or copied: asking contacts for missing messages"
+            );
             self.core.store.renew_id()?;
             self.reload_keyring();
             self.copied = Copied::Renewed;

@@ -70,17 +70,17 @@ impl KeyLooks {
         let rotated = profile.rotate_if_due(now.wall, entropy);
         let erased = profile.erase_if_due(now, entropy);
         for key_id in &erased.keys {
-            tracing::info!("sealing key {key_id} is erased");
+            tracing::info!("erased sealing key {key_id}");
         }
         let nothing_erased = erased.is_nothing();
         if let Some(error) = erased.trouble {
-            self.complain("old keys are not erased yet", &error, now);
+            self.complain("cannot erase old keys yet", &error, now);
         }
         match rotated {
             Ok(Rotation::NotDue) if nothing_erased => Keys::Same,
             Ok(_) => Keys::Changed,
             Err(error) => {
-                self.complain("the new sealing key was not made", &error, now);
+                self.complain("cannot create a new sealing key", &error, now);
                 if nothing_erased { Keys::Same } else { Keys::Changed }
             }
         }
@@ -118,7 +118,7 @@ impl<D: Driver> Engine<D> {
                     }
                 }
                 Err(error) => self.key_looks.complain(
-                    "others than your contacts know the mailbox for contacts",
+                    "cannot replace the contact mailbox, which non-contacts know",
                     &error,
                     now,
                 ),
@@ -145,7 +145,7 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn leave_keys(&mut self) {
         let now = self.driver.now();
         if let Err(error) = self.driver.keys().note_running_time(now, &mut *self.entropy) {
-            tracing::warn!("the running time is not noted: {error}");
+            tracing::warn!("cannot save the running time: {error}");
         }
     }
 }

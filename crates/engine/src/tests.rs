@@ -179,7 +179,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     assert_eq!(refused.kind, ErrorKind::StoreFailed);
     assert_eq!(
         refused.message,
-        "nothing was stored: the disk is full: free some space and try again"
+        "nothing was saved: the disk is full: free some space and try again"
     );
     let told = bench.told();
     assert!(told.iter().any(|event| matches!(event, NodeEvent::StoreFailed { .. })), "{told:?}");

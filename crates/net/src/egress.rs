@@ -279,7 +279,7 @@ impl Outlet {
     ) -> io::Result<Stream> {
         match route {
             Route::Nowhere => {
-                tracing::info!("a relay is an onion service: it is reached through Tor only");
+                tracing::info!("this relay is an onion service and is reachable only through Tor");
                 Err(io::ErrorKind::Unsupported.into())
             }
             Route::Tor => {

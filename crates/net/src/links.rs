@@ -82,30 +82,35 @@ pub type Orders = mpsc::UnboundedSender<LinkOrder>;
 #[non_exhaustive]
 pub enum DialError {
     /// The connection could not be established.
-    #[error("nobody answers ({0}): see whether the other node runs, and its address and port")]
+    #[error(
+        "cannot connect ({0}): check that the other node is running, and check its address and port"
+    )]
     NotReached(io::ErrorKind),
     /// The peer closed the connection or did not authenticate in time.
-    #[error("who is there does not answer this node: ask them to add you or to be visible")]
+    #[error("the peer rejected this node: ask them to add you or to become visible")]
     TurnedAway,
     /// The peer did not show that it is a contact.
     #[error(
-        "no contact shows that they are there: who is seen by contacts alone says nothing to others"
+        "the peer did not identify itself as a contact: a node that is visible only to contacts \
+         does not identify itself to others"
     )]
     Unrecognised,
     /// The peers share no protocol version.
-    #[error("who is there speaks another version: update the older of the two programs")]
+    #[error("the peer uses an incompatible protocol version: update the older of the two programs")]
     Version,
     /// The address leads to this node.
     #[error("this is your own node: give the address of another one")]
     Yourself,
     /// The peer does not speak the link protocol.
-    #[error("what is there is no torTalk node: check the port")]
+    #[error("the peer is not a torTalk node: check the port")]
     NotANode,
     /// The address needs Tor, which is not available.
-    #[error("Safety is on and there is no Tor yet: nothing beyond your own network is reached")]
+    #[error(
+        "Safety is on and Tor is not ready yet: nothing outside the local network is reachable"
+    )]
     NoTor,
     /// This node is shutting down.
-    #[error("this node is ending: start it again")]
+    #[error("this node is shutting down: restart it")]
     Stopping,
 }
 

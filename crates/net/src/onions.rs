@@ -171,7 +171,11 @@ impl Follower {
                 Door::at(&self.links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
             }
         };
-        opened.inspect_err(|error| tracing::warn!(%error, "nothing comes in over Tor")).ok()
+        opened
+            .inspect_err(
+                |error| tracing::warn!(%error, "cannot accept incoming connections over Tor"),
+            )
+            .ok()
     }
 
     /// Connects with our own service again and again: what Tor says of it is not what others
@@ -190,7 +194,7 @@ impl Follower {
                 tor.is_service_found().await && self.links.is_answered(own, &keys.client).await;
             in_vain = if found { 0 } else { in_vain + 1 };
             if in_vain == LOOKS_IN_VAIN {
-                tracing::info!("our onion service is not found: it is announced again");
+                tracing::info!("our onion service's descriptor was not found: publishing it again");
                 tor.offer_again();
                 in_vain = 0;
             }

@@ -290,7 +290,7 @@ impl Relays {
         if let Err(mpsc::error::TrySendError::Full(_)) =
             wanted.orders.try_send(Order { connection, action })
         {
-            tracing::info!(relay = wanted.life, "the relay falls behind");
+            tracing::info!(relay = wanted.life, "the relay is not keeping up");
             wanted.again.notify_one();
         }
     }

@@ -20,8 +20,8 @@ pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options 
         folder: profile.join(TOR_FOLDER),
         mistake: name.map(|name| {
             format!(
-                "`tor_socks` in settings.toml has the name {name}, and no name is asked for: \
-                 write the IP address there, and start torTalk anew"
+                "`tor_socks` in settings.toml is the host name {name}, and torTalk resolves no \
+                 names for Tor: use the IP address, and restart torTalk"
             )
         }),
         socks: socks.and_then(port_address),
@@ -75,6 +75,6 @@ mod tests {
             assert!(options.socks.is_some() && options.mistake.is_none(), "{host}");
         }
         let said = options("torbox").mistake.expect("a name has to be asked for");
-        assert!(said.contains("torbox:9050") && said.contains("write the IP address"), "{said}");
+        assert!(said.contains("torbox:9050") && said.contains("use the IP address"), "{said}");
     }
 }

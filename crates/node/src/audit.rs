@@ -187,8 +187,8 @@ impl Audit<'_> {
             let Some(onion) = &relay.onion else { continue };
             if relays::authority(onion).is_none() {
                 let message = format!(
-                    "`onion` of the relay {url} has a typing error and is not used: correct it, \
-                     or remove it so that torTalk asks the relay"
+                    "`onion` of the relay {url} has a typo and is not used: correct it, or remove \
+                     it so that torTalk asks the relay"
                 );
                 self.error("relays.onion", message);
             } else if relays::is_loopback(&url.at.host) {

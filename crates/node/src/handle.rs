@@ -106,20 +106,20 @@ impl Handle {
         let Some((host, port)) = split_address(address) else {
             return Pending::ready(Err(RequestError::new(
                 ErrorKind::BadAddress,
-                "this is no IP address with a port: write it like 192.0.2.7:45454 or \
+                "not an IP address with a port: expected a form such as 192.0.2.7:45454 or \
                  [2001:db8::7]:45454",
             )));
         };
         let Some(links) = self.shared.links.clone() else {
             return Pending::ready(Err(RequestError::new(
                 ErrorKind::Offline,
-                "this needs the network: start torTalk with `tortalk run`",
+                "this request needs the network: start torTalk with `tortalk run`",
             )));
         };
         let meant = links.outlet().meant_by(host, port).unwrap_or_default();
         let mut why = format!(
-            "{address}: this machine is on no such network; behind such an address stands the \
-             interface that leads to it, as in [fe80::7%wlan0]:45454"
+            "{address}: this computer is not on such a network; a link-local address must be \
+             followed by its interface, as in [fe80::7%wlan0]:45454"
         );
         let (answer, answered) = oneshot::channel();
         tokio::spawn(async move {
@@ -153,7 +153,7 @@ fn split_address(text: &str) -> Option<(&str, u16)> {
 
 /// A request that was handed in.
 #[derive(Debug)]
-#[must_use = "the answer is in here"]
+#[must_use = "this holds the response to the request"]
 pub struct Pending(oneshot::Receiver<Result<Response, RequestError>>);
 
 impl Pending {
@@ -165,7 +165,8 @@ impl Pending {
         self.0.await.unwrap_or_else(|_| {
             Err(RequestError::new(
                 ErrorKind::Stopping,
-                "torTalk is ending and did not take this: start it again and repeat",
+                "torTalk is shutting down and did not process this request: restart it and try \
+                 again",
             ))
         })
     }

@@ -98,7 +98,7 @@ pub enum StartError {
     #[error(transparent)]
     Control(#[from] ControlError),
     /// The system does not give what a node needs.
-    #[error("torTalk cannot be started ({0}): close other programs and try again")]
+    #[error("cannot start torTalk ({0}): close other programs and try again")]
     System(io::Error),
 }
 
@@ -110,7 +110,7 @@ pub enum NodeError {
     #[error(transparent)]
     Store(#[from] StoreError),
     /// A mistake in torTalk.
-    #[error("torTalk has ended because of an error of its own: please report it")]
+    #[error("torTalk stopped because of an internal error: please report it")]
     Crashed,
 }
 
@@ -426,13 +426,13 @@ impl Supervisor {
             links.close();
         }
         if tokio::time::timeout(GOODBYE_MAX, self.gone.recv()).await.is_err() {
-            tracing::debug!("not every link could say goodbye");
+            tracing::debug!("some links did not close cleanly");
         }
         // They have a bound of their own, and began to end before the links did.
         if let Some(relays_gone) = &mut self.relays_gone
             && tokio::time::timeout(RELAYS_GOODBYE_MAX, relays_gone.recv()).await.is_err()
         {
-            tracing::debug!("not every relay could be let go of in order");
+            tracing::debug!("some relay connections did not close cleanly");
         }
         if let Some(outlet) = outlet {
             outlet.stop_tor().await;
@@ -443,7 +443,7 @@ impl Supervisor {
         shared.phase.send_replace(Phase::Stopped);
         for helper in self.helpers {
             if helper.await.is_err() {
-                tracing::error!("a part of the node has crashed: please report it");
+                tracing::error!("a task of the node panicked: please report it");
             }
         }
         // Nothing of the node is left: now others may have the folder.

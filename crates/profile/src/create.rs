@@ -239,6 +239,6 @@ impl Drop for Work<'_> {
 /// Removes a folder of ours if nothing is left in it.
 fn remove_folder(path: &Path) {
     if let Err(error) = fs::remove_dir(path) {
-        tracing::debug!(path = %path.display(), %error, "a folder stays behind");
+        tracing::debug!(path = %path.display(), %error, "cannot remove a folder");
     }
 }

@@ -14,13 +14,13 @@ use super::files::FileError;
 #[non_exhaustive]
 pub enum OpenError {
     /// No folder, or nothing of a profile in it.
-    #[error("{}: there is no profile: make one with `tortalk init`", dir.display())]
+    #[error("{}: no profile found: create one with `tortalk init`", dir.display())]
     NotThere {
         /// The folder.
         dir: PathBuf,
     },
     /// Making the profile was interrupted.
-    #[error("{}: this profile was never finished: run `tortalk init` again", dir.display())]
+    #[error("{}: this profile is incomplete: run `tortalk init` again", dir.display())]
     Unfinished {
         /// The folder.
         dir: PathBuf,
@@ -35,7 +35,7 @@ pub enum OpenError {
     #[error(transparent)]
     Relay(#[from] MisspeltOnion),
     /// There is no identity.
-    #[error("{}: the identity is missing: put it back from a backup", path.display())]
+    #[error("{}: the identity file is missing: restore it from a backup", path.display())]
     IdentityMissing {
         /// Where it is looked for.
         path: PathBuf,
@@ -49,14 +49,14 @@ pub enum OpenError {
         fault: IdentityFault,
     },
     /// A mailbox key is not in `keys/`.
-    #[error("{}: this key is missing: put it back from a backup", path.display())]
+    #[error("{}: this key is missing: restore it from a backup", path.display())]
     KeyMissing {
         /// Where it is looked for.
         path: PathBuf,
     },
     /// A key's file was changed, or is another profile's.
     #[error(
-        "{}: this key is damaged or another profile's: put it back from a backup{}",
+        "{}: this key is damaged or belongs to another profile: restore it from a backup{}",
         path.display(),
         if *replaceable { ", or move it away" } else { "" }
     )]
@@ -69,7 +69,7 @@ pub enum OpenError {
         replaceable: bool,
     },
     /// A key's file was written by a newer torTalk.
-    #[error("{}: this key was written by a newer torTalk: install that one", path.display())]
+    #[error("{}: this key was written by a newer torTalk: update torTalk", path.display())]
     KeyNewer {
         /// The file.
         path: PathBuf,
@@ -103,9 +103,7 @@ pub struct ReservedPath {
 /// A relay of the settings is at an onion address that no service has. The settings know only how
 /// long such a name is.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "settings.toml: no onion service has the name in {url}: a letter in it is wrong; copy it again"
-)]
+#[error("settings.toml: invalid onion address in {url}: a character is wrong; copy it again")]
 pub struct MisspeltOnion {
     /// The relay, as it stands there.
     pub url: String,
@@ -116,13 +114,13 @@ pub struct MisspeltOnion {
 #[non_exhaustive]
 pub enum IdentityFault {
     /// Another kind of file.
-    #[error("this is not the identity of a torTalk profile: put the right file in its place")]
+    #[error("not a torTalk identity file: restore the correct file")]
     NotIdentity,
     /// Written by a later version.
-    #[error("written by a newer torTalk (format {0}): install that one")]
+    #[error("written by a newer torTalk (format {0}): update torTalk")]
     Newer(u16),
     /// Cut off or changed.
-    #[error("the file is damaged: put a backup in its place")]
+    #[error("the file is damaged: restore it from a backup")]
     Damaged,
     /// A passphrase is set and none was given.
     #[error("this profile has a passphrase: enter it")]
@@ -137,15 +135,15 @@ pub enum IdentityFault {
 #[non_exhaustive]
 pub enum CreateError {
     /// There is a profile already.
-    #[error("{}: there is a profile already: use it, or choose another folder", dir.display())]
+    #[error("{}: a profile already exists: use it, or choose another folder", dir.display())]
     AlreadyThere {
         /// The folder.
         dir: PathBuf,
     },
     /// Keys or messages without an identity: somebody's remains.
     #[error(
-        "{}: there are keys or messages here without their identity: \
-         put the identity back from a backup, or choose another folder",
+        "{}: this folder has keys or messages but no identity file: restore the identity file from \
+         a backup, or choose another folder",
         dir.display()
     )]
     Remains {
@@ -202,27 +200,30 @@ pub enum PassphraseError {
 pub enum RecoveryError {
     /// There is no paper for this profile.
     #[error(
-        "this profile has no recovery code, so nothing can be proved to your contacts: make a new \
-         profile, and give them its address yourself"
+        "this profile has no recovery code, so you cannot prove your identity to your contacts: \
+         create a new profile, and send them its invite yourself"
     )]
     None,
     /// It is the code of another identity.
-    #[error("this recovery code is not the one of this profile: look whether it is another paper")]
+    #[error(
+        "this recovery code does not belong to this profile: check that you have the right \
+         recovery sheet"
+    )]
     OtherCode,
     /// Nobody comes after themselves.
-    #[error("this is the address of this very profile: give the one that you have lost")]
+    #[error("this is the invite of the current profile: give the invite of the lost one")]
     Itself,
     /// It comes after somebody else already.
     #[error(
-        "this profile goes on for another lost address already: make a new profile for this one"
+        "this profile already replaces another lost identity: create a new profile for this one"
     )]
     ComesAfterAnother,
     /// More than fits into a contact request.
-    #[error("the text for your contacts has {0} bytes and may have 1024: write less")]
+    #[error("the message for your contacts is too long ({0} bytes, limit 1024): shorten it")]
     LongGreeting(usize),
     /// The disk has failed before another identity had taken the place of this one, or in the
     /// middle; then the next start goes on with it.
-    #[error("{0}; keep the old sheet and the new one until you have found out which one is right")]
+    #[error("{0}; keep both the old and the new recovery sheet until you know which one is valid")]
     Unfinished(OpenError),
     /// The profile could not be re-encrypted, so it keeps its identity and recovery code.
     #[error("{0}; nothing has changed: keep the old recovery sheet and discard the new one")]

@@ -17,7 +17,7 @@ pub(crate) const STAGED_END: &str = ".rekey";
 #[non_exhaustive]
 pub enum FileError {
     /// It cannot be read.
-    #[error("{}: cannot be read ({reason}): make it readable for you", path.display())]
+    #[error("{}: cannot read the file ({reason}): check its permissions", path.display())]
     Unreadable {
         /// The file.
         path: PathBuf,
@@ -110,7 +110,7 @@ pub(crate) enum Created {
 pub(crate) fn remove_quietly(path: &Path) {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
-            tracing::debug!(path = %path.display(), %error, "a file stays behind");
+            tracing::debug!(path = %path.display(), %error, "cannot remove a file");
         }
         _ => {}
     }

@@ -25,7 +25,7 @@ pub(crate) enum Rest {
 
 /// What [`KeySet::erase_if_due`] did.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
-#[must_use = "the machine works with what was erased until it gets another keyring"]
+#[must_use = "the state machine keeps using the erased keys until it is given a new keyring"]
 pub struct Erased {
     /// Sealing keys that are no more.
     pub keys: Vec<KeyId>,

@@ -295,7 +295,7 @@ impl KeyFiles {
             return Counts::new();
         };
         read_due(&bytes, key).unwrap_or_else(|_| {
-            tracing::warn!("{DUE} is damaged: the time that seeds are due counts anew");
+            tracing::warn!("{DUE} is damaged: restarting the expiry timers of the seeds");
             Counts::new()
         })
     }

@@ -58,27 +58,27 @@ const PURPOSE_VERSION_2: &str = "notes/2";
 pub enum NoteError {
     /// The name is none.
     #[error(
-        "this is no name for a note: use 1 to {NAME_BYTES_MAX} of the letters a to z, digits, \
-         `.`, `_` and `-`"
+        "invalid note name: use 1 to {NAME_BYTES_MAX} characters from a to z, digits, `.`, `_` and \
+         `-`"
     )]
     Name,
     /// The note is over the limit.
-    #[error("a note has at most {NOTE_BYTES_MAX} bytes and this one {bytes}: keep less in it")]
+    #[error("the note is too long ({bytes} bytes, limit {NOTE_BYTES_MAX}): shorten it")]
     TooLong {
         /// How long it is.
         bytes: usize,
     },
     /// There is no room for another one.
-    #[error("there are {NOTES_MAX} notes already: empty one that is not needed")]
+    #[error("too many notes (limit {NOTES_MAX}): clear one that you do not need")]
     TooMany,
     /// The file was changed, or is another profile's.
-    #[error("{}: this note is damaged: keep it anew, or put it back from a backup", path.display())]
+    #[error("{}: this note is damaged: save it again, or restore it from a backup", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
     },
     /// The file was written by a newer torTalk.
-    #[error("{}: this note was written by a newer torTalk: install that one", path.display())]
+    #[error("{}: this note was written by a newer torTalk: update torTalk", path.display())]
     Newer {
         /// The file.
         path: PathBuf,
@@ -142,13 +142,13 @@ impl Notes {
         if let Ok(old) = old
             && let Err(error) = secure_delete::overwrite(&old)
         {
-            tracing::debug!(path = %path.display(), %error, "the old note is not overwritten");
+            tracing::debug!(path = %path.display(), %error, "cannot overwrite the old note");
         }
         let hashed = self.folder.join(file_name(name, key));
         if path != hashed
             && let Err(error) = fs::rename(&path, &hashed)
         {
-            tracing::debug!(path = %path.display(), %error, "a note keeps its old file name");
+            tracing::debug!(path = %path.display(), %error, "cannot rename a note's file");
         }
         Ok(())
     }

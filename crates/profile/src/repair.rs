@@ -37,7 +37,7 @@ pub enum RepairError {
 /// A new database, made of what could be read and not yet in its place. It is gone again
 /// when this is dropped.
 #[derive(Debug)]
-#[must_use = "the profile stays as it is until this is adopted"]
+#[must_use = "the profile is unchanged until this is adopted"]
 pub struct Salvage<'p> {
     profile: &'p Profile,
     /// What is in it, and what is not.

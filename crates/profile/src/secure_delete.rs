@@ -81,7 +81,7 @@ pub(crate) fn original_name(name: &str) -> Option<&str> {
 pub(crate) fn quietly(path: &Path) {
     match wipe(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
-            tracing::debug!(path = %path.display(), %error, "a file is not erased yet");
+            tracing::debug!(path = %path.display(), %error, "cannot erase a file yet");
         }
         _ => {}
     }

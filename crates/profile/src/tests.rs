@@ -324,7 +324,7 @@ fn wrong_settings_are_told_before_the_passphrase_is_asked() {
         .expect("settings");
     let refused = refusal(&dir, None);
     assert!(matches!(refused, OpenError::Relay(_)));
-    assert!(refused.to_string().contains(&format!("{onion}:80: a letter in it is wrong")));
+    assert!(refused.to_string().contains(&format!("{onion}:80: a character is wrong")));
     fs::remove_file(dir.join("settings.toml")).expect("removed");
     assert!(matches!(refusal(&dir, None), OpenError::Settings(_)));
 }

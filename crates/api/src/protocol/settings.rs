@@ -71,5 +71,9 @@ pub(super) fn without_fractions<'de, D: Deserializer<'de>>(
         }
     }
     let value = Value::deserialize(deserializer)?;
-    if has_one(&value) { Err(D::Error::custom("no setting has a fraction")) } else { Ok(value) }
+    if has_one(&value) {
+        Err(D::Error::custom("settings do not accept fractional numbers"))
+    } else {
+        Ok(value)
+    }
 }

@@ -86,7 +86,7 @@ fn a_bad_line_is_told_what_is_wrong_with_it() {
         (
             "{\"id\":4,\"do\":\"set\",\"key\":\"a.b\",\"value\":[0.1]}",
             Some(4),
-            "no setting has a fraction",
+            "settings do not accept fractional numbers",
         ),
         (
             "{\"id\":4,\"do\":\"send\",\"to\":\"b\",\"text\":\"\",\"x\":1}",

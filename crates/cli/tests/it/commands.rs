@@ -48,7 +48,7 @@ fn a_profile_by_name_lies_in_the_platforms_folder() {
     assert!(settings.contains("# tcp_port = "), "{settings}");
     // The default is another one, and a name is no path.
     let default = home.path().join("data/torTalk/default");
-    let line = format!("{}: there is no profile: make one with `tortalk init`", default.display());
+    let line = format!("{}: no profile found: create one with `tortalk init`", default.display());
     home.run(&["address"]).fails(3, &line);
     let line = "--profile .work: not a valid profile name; to give a path, include a slash";
     home.run(&["--profile", ".work", "address"]).fails(64, line);

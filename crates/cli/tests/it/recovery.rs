@@ -47,8 +47,8 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
                 whole code";
     stolen("ABCD\n").fails(65, line);
     let others = made(&home.folder("other"), "Other");
-    let line =
-        "this recovery code is not the one of this profile: look whether it is another paper";
+    let line = "this recovery code does not belong to this profile: check that you have the right \
+                recovery sheet";
     stolen(&others).fails(65, line);
     assert_eq!(alice.identity(), before);
 
@@ -114,7 +114,7 @@ fn a_sheet_is_shown_once_and_checked_at_any_time() {
     assert_eq!(profile.json(&["recovery"])[0]["recovery"], true);
     let lost =
         |address: &str| profile.run_with_input(&["recovery", "lost", address], code.as_bytes());
-    let line = "this is the address of this very profile: give the one that you have lost";
+    let line = "this is the invite of the current profile: give the invite of the lost one";
     lost(&profile.address()).fails(65, line);
     let done = lost(&home.profile("lost").address()).ok().stdout;
     assert!(done.contains("Their torTalk will recognise you") && !done.contains("recovery code"));

@@ -36,7 +36,7 @@ fn without_a_node_it_is_a_setting_and_says_when_it_holds() {
     assert_eq!((&line["on"], &line["running"]), (&json!(true), &json!(false)));
     assert!(said(&["safety", "off"]).starts_with("Safety will be off when torTalk next starts"));
     assert!(!setting(&profile));
-    let alone = "this needs the network: start torTalk with `tortalk run`";
+    let alone = "this request needs the network: start torTalk with `tortalk run`";
     profile.run(&["safety", "new-circuits"]).fails(1, alone);
 }
 
@@ -190,7 +190,7 @@ fn a_node_that_ends_or_is_older_is_said() {
     profile.run(&["safety", "on"]).fails(1, line);
     drop(node);
     let _node = Node::on(&profile, &[]);
-    let line = "the torTalk that runs is of another version: update the older one of the two";
+    let line = "the running torTalk is a different version: update the older of the two";
     for arguments in [&["safety"][..], &["safety", "on"], &["safety", "trust", "lo"]] {
         profile.run(arguments).fails(1, line);
     }

@@ -78,8 +78,7 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     click(&mut window, "Add");
     assert!(matches!(asked(&window), Some(Request::AddRelay { insecure: true, .. })));
     refuse(&mut window, "the disk is full");
-    let wrong =
-        window.get_by_label_contains("be saved.\u{2069} Details: \u{2068}the disk").rect();
+    let wrong = window.get_by_label_contains("be saved.\u{2069} Details: \u{2068}the disk").rect();
     let field = window.get_by_label("Relay address").rect();
     assert!(wrong.top() > field.top() && wrong.top() < field.bottom() + 40.0);
 

@@ -14,8 +14,8 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
     static SAID: Once = Once::new();
     SAID.call_once(|| {
         tracing::info!(
-            "on this system networks are told apart by their addresses alone: none stays trusted \
-             when its interface goes down"
+            "this system identifies networks only by their addresses, so a network is no longer \
+             trusted once its interface goes down"
         );
     });
     Ok(indices.iter().map(|&index| (index, Attached::default())).collect())

@@ -129,11 +129,11 @@ fn what_cannot_be_trusted_says_why() {
     let networks = networks(&[]);
     networks.see(Some(chosen()), attached(Gateway::Unknown, router(1)));
     let says = |name: &str| networks.trust(name, true).expect_err("it cannot").to_string();
-    assert_eq!(says("lo"), "`lo` is on no network: name one of wlan0, eth0");
-    assert_eq!(says("wlan1"), "`wlan1` is on no network: name one of wlan0, eth0");
-    assert!(says("wlan0").starts_with("it is not known yet which network `wlan0` is on"));
+    assert_eq!(says("lo"), "`lo` is not connected to a network: choose one of wlan0, eth0");
+    assert_eq!(says("wlan1"), "`wlan1` is not connected to a network: choose one of wlan0, eth0");
+    assert!(says("wlan0").starts_with("cannot identify the network on `wlan0` yet"));
     networks.see(Some(Vec::new()), attached(router(1), router(1)));
-    assert_eq!(says("wlan0"), "`wlan0` is on no network: connect it to one");
+    assert_eq!(says("wlan0"), "`wlan0` is not connected to a network: connect it to one");
 }
 
 #[test]

@@ -37,7 +37,7 @@ pub(super) fn bind_to_interface(
 /// still had to send would leave after Safety is on.
 pub(crate) fn cut(stream: &SockRef<'_>) {
     if let Err(error) = stream.set_linger(Some(Duration::ZERO)) {
-        tracing::debug!(%error, "a connection is not cut at once");
+        tracing::debug!(%error, "cannot set SO_LINGER to reset a connection");
     }
 }
 

@@ -165,7 +165,7 @@ impl Connection {
         let peer = match authenticated {
             Ok(peer) => peer,
             Err(error) => {
-                tracing::debug!(link = self.id.0, %error, "no link came about");
+                tracing::debug!(link = self.id.0, %error, "link setup failed");
                 up.map(|up| up.send(Err(error)));
                 return;
             }
@@ -180,7 +180,7 @@ impl Connection {
             end = self.converse(&mut from_engine) => end,
         };
         if let End::Cut = end {
-            tracing::info!(link = self.id.0, "the link may not be any more");
+            tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
             cut(&SockRef::from(&self.stream));
             let Self { links, id, stream, handing, .. } = self;
             drop(stream);
@@ -273,7 +273,7 @@ impl Connection {
             let waiting = self.out.len() - self.written + self.link.output_len();
             self.refill();
             if waiting > OUTPUT_BYTES_MAX {
-                tracing::info!(link = self.id.0, "the peer does not read");
+                tracing::info!(link = self.id.0, "the peer is not reading");
                 return End::Now;
             }
             // A link that has ended by itself has no deadline.
@@ -301,7 +301,7 @@ impl Connection {
                 }
                 Ok(()) = moves.changed() => {}
                 () = &mut cut_off => {
-                    tracing::info!(link = self.id.0, "the address of this link is gone");
+                    tracing::info!(link = self.id.0, "the link's address no longer exists");
                     return End::Now;
                 }
                 ready = self.stream.readable(), if reading => {
@@ -318,7 +318,7 @@ impl Connection {
                 }
                 () = sleep_until(deadline.into()) => {
                     if writing && self.progress.elapsed() >= self.links.stall_max {
-                        tracing::info!(link = self.id.0, "the peer does not read");
+                        tracing::info!(link = self.id.0, "the peer is not reading");
                         return End::Now;
                     }
                     match self.link.tick(self.links.clock.mono()) {
@@ -328,7 +328,7 @@ impl Connection {
                             return End::Flush;
                         }
                         Err(error) => {
-                            tracing::info!(link = self.id.0, %error, "the link ends");
+                            tracing::info!(link = self.id.0, %error, "link closed");
                             return End::Now;
                         }
                     }
@@ -388,7 +388,7 @@ impl Connection {
         let result = self.link.receive(bytes, self.links.clock.mono());
         self.hand_over_frames();
         let error = result.err()?;
-        tracing::info!(link = self.id.0, %error, "the link ends");
+        tracing::info!(link = self.id.0, %error, "link closed");
         self.faulty = matches!(error, LinkError::Frame(_) | LinkError::Peer(_));
         Some(End::Flush)
     }

@@ -47,19 +47,23 @@ pub enum Port {
 #[non_exhaustive]
 pub enum ListenError {
     /// The chosen port is somebody else's.
-    #[error("port {port} is in use: choose another in settings.toml, or none for any free one")]
+    #[error(
+        "port {port} is in use: choose another in settings.toml, or unset it to use any free port"
+    )]
     InUse {
         /// The port.
         port: u16,
     },
     /// The chosen port is for the system.
-    #[error("port {port} needs more rights: choose one from 1024 up in settings.toml")]
+    #[error("port {port} is privileged: choose 1024 or higher in settings.toml")]
     Denied {
         /// The port.
         port: u16,
     },
     /// The system does not let us listen.
-    #[error("cannot listen for links ({0}): see whether the network is allowed for this program")]
+    #[error(
+        "cannot listen for connections ({0}): check that this program is allowed to use the network"
+    )]
     Io(io::Error),
 }
 
@@ -261,7 +265,7 @@ impl Open {
                 Ok(listener) => self.accept_at(place.clone(), listener),
                 Err(error) if is_without(&error) && place.address.ip().is_unspecified() => {}
                 Err(error) => {
-                    tracing::debug!(%error, "an address cannot be listened on yet");
+                    tracing::debug!(%error, "cannot listen on an address yet");
                     return false;
                 }
             }
@@ -323,7 +327,7 @@ async fn accept(listener: TcpListener, links: Arc<Links>, guard: Guard, lease: O
         match listener.accept().await {
             Ok((stream, from)) => admit(&links, &guard, stream, from),
             Err(error) => {
-                tracing::warn!(%error, "the listener does not accept");
+                tracing::warn!(%error, "cannot accept a connection");
                 // Too many open files end by themselves; a loop would not help.
                 tokio::time::sleep(Duration::from_millis(20)).await;
             }
@@ -342,7 +346,7 @@ fn admit(links: &Arc<Links>, guard: &Guard, stream: TcpStream, from: SocketAddr)
     }
     // A message is one small write; waiting for more helps nobody.
     if let Err(error) = stream.set_nodelay(true) {
-        tracing::debug!(%error, "the socket cannot be set up");
+        tracing::debug!(%error, "cannot configure the socket");
     }
     let connected = Connected { stream: Stream::Tcp(stream), lease: Some(lease) };
     connection::accept(links, connected, Way::Address(from), guard.admit(from.ip()));

@@ -103,7 +103,7 @@ impl Links {
             () = self.stopping() => return Err(DialError::Stopping),
         };
         connected.map_err(|error| {
-            tracing::debug!(%error, "a contact's onion service is not reached");
+            tracing::debug!(%error, "a contact's onion service is unreachable");
             match error {
                 ConnectError::NoTor => DialError::NoTor,
                 ConnectError::TimedOut => DialError::NotReached(io::ErrorKind::TimedOut),
@@ -191,7 +191,7 @@ async fn take(links: &Arc<Links>, accepted: io::Result<Stream>) {
             connection::accept(links, Connected { stream, lease: None }, Way::Onion, ticket);
         }
         Err(error) => {
-            tracing::warn!(%error, "the onion service's door does not open");
+            tracing::warn!(%error, "cannot accept a connection on the onion service");
             // Too many open files end by themselves; a loop would not help.
             tokio::time::sleep(Duration::from_millis(20)).await;
         }

@@ -139,7 +139,7 @@ impl Connection {
         self.pulls.remove(&mailbox);
         self.pulls.retain(|_, pull| !pull.has_ended());
         if self.pulls.len() >= PULLS_MAX {
-            tracing::info!(task = self.reporter.life, "more mailboxes than a connection has");
+            tracing::info!(task = self.reporter.life, "too many mailboxes for one connection");
             let why = PullEnd::NoPlace;
             let relay = self.reporter.relay;
             return Ok(self.reporter.tell(RelayInput::PullEnded { relay, mailbox, why }).await?);
@@ -192,7 +192,7 @@ impl Connection {
         self.pulls.clear();
         let streams = async { while self.tasks.join_next().await.is_some() {} };
         if timeout(self.times.goodbye, streams).await.is_err() {
-            tracing::debug!(task = self.reporter.life, "a relay did not end its streams");
+            tracing::debug!(task = self.reporter.life, "a relay did not close its streams");
         }
         self.end().await;
     }
@@ -210,7 +210,7 @@ fn outcome(done: Result<Result<(), Fault>, JoinError>) -> Result<Option<RelayDow
         Ok(Err(Fault::Down(why))) => Ok(Some(why)),
         Ok(Err(Fault::EngineGone)) => Err(EngineGone),
         Err(_) => {
-            tracing::error!("a connection with a relay has crashed: please report it");
+            tracing::error!("a relay connection panicked: please report it");
             Ok(Some(RelayDown::Protocol))
         }
     }

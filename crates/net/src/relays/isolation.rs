@@ -134,7 +134,7 @@ impl<'a> Apart<'a> {
                 Some(done) = self.tasks.join_next() => match done {
                     Ok(done) => done?,
                     Err(_) => {
-                        tracing::error!("a connection with a relay has crashed: please report it");
+                        tracing::error!("a relay connection panicked: please report it");
                         return Ok(Ended::Broken(RelayDown::Protocol));
                     }
                 },
@@ -157,7 +157,8 @@ impl<'a> Apart<'a> {
                     Some(order) if order.connection != self.reporter.connection => {}
                     Some(order) => {
                         if !self.hand_out(order.action) {
-                            tracing::info!(task = self.reporter.life, "the relay falls behind");
+                            tracing::info!(task = self.reporter.life, "the relay is not keeping \
+                                up");
                             return Ok(Ended::Broken(RelayDown::Unreachable));
                         }
                     }

@@ -126,7 +126,7 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
     let authority = to.dialled;
     let dialled = common.dialler.connect(authority, to.credentials).await;
     let stream = dialled.map_err(|error| {
-        tracing::debug!(kind = %error.kind(), "a relay is not reached");
+        tracing::debug!(kind = %error.kind(), "a relay is unreachable");
         common.unreached.note(to.named, reasons::of_dialling(&error));
         reasons::down(&error)
     })?;
@@ -147,7 +147,7 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
     };
     secured.map_err(|error| {
         let Some(cause) = reasons::of_tls(&error) else { return RelayDown::Unreachable.into() };
-        tracing::info!("a relay has no TLS, or no certificate that is good for its name");
+        tracing::info!("a relay has no TLS, or no valid certificate for its name");
         common.unreached.note(to.named, cause);
         if way == Way::Insisted { RelayDown::Safety } else { RelayDown::NotPrivate }.into()
     })

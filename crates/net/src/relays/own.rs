@@ -115,7 +115,7 @@ impl Common {
         let file = self.settings_file.clone();
         tokio::task::spawn_blocking(move || {
             if let Err(error) = tortalk_settings::keep_onion(&file, &url, &at) {
-                tracing::warn!("the onion service of a relay is not kept: {error}");
+                tracing::warn!("cannot save a relay's onion address: {error}");
             }
         });
     }
@@ -142,8 +142,8 @@ async fn pin_own(
             match tokio::task::spawn_blocking(writing).await {
                 Ok(Ok(_)) => {}
                 // Whoever answers at the next start would be believed again.
-                Ok(Err(error)) => tracing::warn!("the key of a relay is not kept: {error}"),
-                Err(_) => tracing::error!("a part of the node has crashed: please report it"),
+                Ok(Err(error)) => tracing::warn!("cannot save a relay's key: {error}"),
+                Err(_) => tracing::error!("a task of the node panicked: please report it"),
             }
         }
         if told.replace(outcome) != Some(outcome) {

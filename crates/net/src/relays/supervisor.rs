@@ -131,19 +131,19 @@ impl Keeper {
         match why {
             RelayDown::OtherKey => tracing::warn!(
                 task,
-                "whoever answers at a relay's address does not have its key: nothing was sent"
+                "the server at a relay's address does not have the relay's key: nothing was sent"
             ),
             RelayDown::NotPrivate => tracing::warn!(
                 task,
-                "a relay is not reached over TLS that is good for it: nothing was sent; `tortalk \
-                 doctor` says why"
+                "TLS verification of a relay failed: nothing was sent; run `tortalk doctor` for \
+                 details"
             ),
             RelayDown::Safety => tracing::warn!(
                 task,
-                "a relay has no TLS that is good for it: nothing was sent; `insecure` does not \
-                 count while Safety is on"
+                "TLS verification of a relay failed: nothing was sent; `insecure` is ignored while \
+                 Safety is on"
             ),
-            why => tracing::info!(task, ?why, "a relay is not to be had"),
+            why => tracing::info!(task, ?why, "a relay is unavailable"),
         }
         self.reporter.tell(RelayInput::Down { relay: self.reporter.relay, why }).await
     }

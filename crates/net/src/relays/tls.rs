@@ -80,8 +80,8 @@ async fn load_roots() -> io::Result<Arc<RootCertStore>> {
         let (taken, _odd) = roots.add_parsable_certificates(loaded.certs);
         if taken == 0 {
             tracing::warn!(
-                "this machine trusts no certificate authority, so no relay is reached over TLS: \
-                 install its certificates (often the package ca-certificates)"
+                "this computer trusts no certificate authority, so no relay is reachable over TLS: \
+                 install the CA certificates (usually the ca-certificates package)"
             );
             return Err(io::Error::other(NoAuthorities));
         }
@@ -92,7 +92,7 @@ async fn load_roots() -> io::Result<Arc<RootCertStore>> {
 
 /// This machine trusts nobody who could stand for a certificate.
 #[derive(Debug, thiserror::Error)]
-#[error("this machine trusts no certificate authority")]
+#[error("this computer trusts no certificate authority")]
 pub(super) struct NoAuthorities;
 
 /// Takes any certificate; the other side still has to have its key.

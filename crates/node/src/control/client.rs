@@ -27,16 +27,16 @@ const EVENTS_WAITING_MAX: usize = 256;
 #[non_exhaustive]
 pub enum ClientError {
     /// No node runs on this profile.
-    #[error("torTalk does not run on this profile: start it with `tortalk run`")]
+    #[error("torTalk is not running on this profile: start it with `tortalk run`")]
     NotRunning,
     /// The socket belongs to someone else.
-    #[error("the control socket belongs to another user: look at the folder's owner")]
+    #[error("the control socket belongs to another user: check who owns the profile folder")]
     NotOurs,
     /// The connection broke.
-    #[error("the connection to torTalk broke ({0}): see whether it still runs")]
+    #[error("lost the connection to torTalk ({0}): check that it is still running")]
     Broken(io::ErrorKind),
     /// The node answered something else than was asked.
-    #[error("the torTalk that runs is of another version: update the older one of the two")]
+    #[error("the running torTalk is a different version: update the older of the two")]
     Answer,
     /// The node has refused the request.
     #[error("{0}")]

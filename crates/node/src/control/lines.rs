@@ -180,7 +180,7 @@ async fn write_lines<W: AsyncWrite + Unpin>(mut writer: W, mut lines: mpsc::Rece
 }
 
 fn too_long() -> RequestError {
-    let message = format!("the line is longer than {LINE_BYTES_MAX} bytes: send less in one line");
+    let message = format!("the line is longer than {LINE_BYTES_MAX} bytes: send a shorter request");
     RequestError::new(ErrorKind::TooLong, message)
 }
 

@@ -38,7 +38,7 @@ struct Link(PathBuf);
 impl Drop for Link {
     fn drop(&mut self) {
         if let Err(error) = fs::remove_file(&self.0) {
-            tracing::debug!(%error, "a link to a folder stays behind");
+            tracing::debug!(%error, "cannot remove the symlink to the profile folder");
         }
     }
 }

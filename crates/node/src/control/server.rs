@@ -35,7 +35,7 @@ pub enum ControlError {
     },
     /// The system does not let the socket be made.
     #[error(
-        "{}: the control socket cannot be made ({error}): look at the folder's rights",
+        "{}: cannot create the control socket ({error}): check the folder's permissions",
         path.display()
     )]
     Io {
@@ -82,7 +82,7 @@ impl ControlSocket {
             let served = lines::serve(handle.clone(), read, write, from, AtEnd::Close);
             let client = clients.spawn(async move {
                 if let Err(error) = served.await {
-                    tracing::debug!(%error, "a control client is gone");
+                    tracing::debug!(%error, "a control client disconnected");
                 }
             });
             places.push(Place { client, stuck });
@@ -97,7 +97,7 @@ impl ControlSocket {
                 Ok(stream) => return stream,
                 Err(error) => {
                     // Too many open files, most likely: that ends by itself.
-                    tracing::warn!(%error, "the control socket does not accept");
+                    tracing::warn!(%error, "cannot accept on the control socket");
                     tokio::time::sleep(Duration::from_millis(100)).await;
                 }
             }
@@ -123,7 +123,7 @@ fn free_one(places: &mut Vec<Place>) -> bool {
     if since.elapsed() < STUCK_FOR {
         return false;
     }
-    tracing::info!("a program that did not read has lost its control connection to another");
+    tracing::info!("disconnected a control client that was not reading, to make room for another");
     places.swap_remove(at).client.abort();
     true
 }
@@ -131,13 +131,13 @@ fn free_one(places: &mut Vec<Place>) -> bool {
 /// Says why a connection is closed. Nothing was written to it, so there is room.
 fn turn_away(stream: &Stream) {
     let message = format!(
-        "{CLIENTS_MAX} programs talk to torTalk on this profile, and there is no room for more: \
-         end one and try again"
+        "too many clients are connected to torTalk on this profile (limit {CLIENTS_MAX}): close \
+         one and try again"
     );
     let outcome = Err(RequestError::new(ErrorKind::Busy, message));
     let line = AnswerLine::<Response> { id: None, outcome }.to_line();
     if let Err(error) = socket::say_at_once(stream, &line) {
-        tracing::debug!(%error, "a control client was turned away without a word");
+        tracing::debug!(%error, "cannot tell a control client why it was rejected");
     }
 }
 

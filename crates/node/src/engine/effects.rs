@@ -184,7 +184,7 @@ impl NodeDriver {
     fn give_onion_keys(&mut self) {
         match self.profile.onion_keys(&mut OsEntropy) {
             Ok(keys) => self.around.onions.have_keys(keys.clone()),
-            Err(error) => tracing::error!("no links over Tor: {error}"),
+            Err(error) => tracing::error!("links over Tor are unavailable: {error}"),
         }
     }
 }

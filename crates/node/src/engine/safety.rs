@@ -174,7 +174,7 @@ impl NodeDriver {
 }
 
 fn offline() -> QueryError {
-    let message = "this needs the network: start torTalk with `tortalk run`";
+    let message = "this request needs the network: start torTalk with `tortalk run`";
     QueryError::Refused(RequestError::new(ErrorKind::Offline, message))
 }
 

@@ -249,13 +249,13 @@ fn change_of(request: &Request) -> Result<Change, RequestError> {
         }
         Request::RemoveRelay { url } => Change::RemoveRelay { url: url.clone() },
         Request::Set { key, value } => {
-            let (section, key) = key
-                .split_once('.')
-                .ok_or_else(|| bad("write a setting with its section, like `network.tcp_port`"))?;
+            let (section, key) = key.split_once('.').ok_or_else(|| {
+                bad("name the setting with its section, such as `network.tcp_port`")
+            })?;
             if key == "path" {
                 return Err(bad(
-                    "a file's place is changed by hand while the node rests: move the file, then \
-                     write it into settings.toml",
+                    "file paths can only be changed by hand while torTalk is stopped: move the \
+                     file, then update settings.toml",
                 ));
             }
             let (section, key) = (section.to_owned(), key.to_owned());
@@ -264,13 +264,13 @@ fn change_of(request: &Request) -> Result<Change, RequestError> {
                 Some(None) => Change::Reset { section, key },
                 None => {
                     return Err(bad(
-                        "a setting is true or false, a whole number, a text, a list of texts, or \
+                        "a setting must be a boolean, an integer, a string, a list of strings, or \
                          null for the default",
                     ));
                 }
             }
         }
-        _ => return Err(bad("this is no change of the settings")),
+        _ => return Err(bad("this request does not change a setting")),
     })
 }
 
@@ -321,7 +321,7 @@ pub(super) fn refused(error: &SetError) -> RequestError {
 
 /// What somebody is told whose change holds and could not be written.
 pub(super) fn not_kept(error: &SetError) -> RequestError {
-    let message = format!("it holds until the node ends, then no more: {error}");
+    let message = format!("the change applies only until torTalk stops: {error}");
     RequestError::new(ErrorKind::SettingsFailed, message)
 }
 

@@ -186,7 +186,7 @@ async fn addresses_of(peer: &HostPort, links: &Links) -> Vec<SocketAddr> {
     match links.outlet().look_up(peer.host.clone(), peer.port).await {
         Ok(addresses) => addresses,
         Err(error) => {
-            tracing::debug!(%error, "a peer of the settings cannot be resolved");
+            tracing::debug!(%error, "cannot resolve an entry in `peers`");
             Vec::new()
         }
     }

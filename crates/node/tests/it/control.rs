@@ -230,7 +230,7 @@ async fn one_program_too_many_is_told_so() {
     }
     let refused = status(&alice.dir).await.unwrap_err();
     assert_eq!(refused.kind(), Some(ErrorKind::Busy), "{refused}");
-    assert!(refused.to_string().contains("end one and try again"), "{refused}");
+    assert!(refused.to_string().contains("close one and try again"), "{refused}");
     clients.pop();
     // Whoever goes is noticed in a moment.
     let until = tokio::time::Instant::now() + DEADLINE;

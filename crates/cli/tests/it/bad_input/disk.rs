@@ -37,7 +37,7 @@ fn a_full_disk() {
     let ballast = disk.fill();
     // To read takes no room.
     assert_eq!(profile.json(&["history"])[0]["text"], "before");
-    let line = "nothing was stored: the disk is full: free some space and try again";
+    let line = "nothing was saved: the disk is full: free some space and try again";
     let arguments = &["send", "Bob", "x", "--wait", "0"];
     Row { what: "full", arguments, code: 1, line }.check(&profile);
     let looks = profile.run(&["doctor"]);
@@ -75,7 +75,7 @@ fn a_disk_that_fills_while_a_node_runs() {
     });
     refused
         .expect("the disk never became full")
-        .fails(1, "nothing was stored: the disk is full: free some space and try again");
+        .fails(1, "nothing was saved: the disk is full: free some space and try again");
     node.event("store_failed");
     let stored = profile.json(&["history", "--limit", "500"]).len();
     fs::remove_file(&ballast).unwrap();

@@ -103,9 +103,8 @@ fn settings() {
 
 #[test]
 fn identity() {
-    const DAMAGED: &str = "{dir}/identity.bin: the file is damaged: put a backup in its place";
-    const NOT: &str = "{dir}/identity.bin: this is not the identity of a torTalk profile: put the \
-                       right file in its place";
+    const DAMAGED: &str = "{dir}/identity.bin: the file is damaged: restore it from a backup";
+    const NOT: &str = "{dir}/identity.bin: not a torTalk identity file: restore the correct file";
     table(
         "identity.bin",
         &[
@@ -118,20 +117,20 @@ fn identity() {
                 "another profile's",
                 Damage::Foreign,
                 3,
-                "{dir}/keys/intro.mailbox: this key is damaged or another profile's: put it back \
-                 from a backup",
+                "{dir}/keys/intro.mailbox: this key is damaged or belongs to another profile: \
+                 restore it from a backup",
             ),
             (
                 "missing",
                 Damage::Remove,
                 3,
-                "{dir}/identity.bin: the identity is missing: put it back from a backup",
+                "{dir}/identity.bin: the identity file is missing: restore it from a backup",
             ),
             (
                 "newer",
                 Damage::Put(8, &[0, 2]),
                 3,
-                "{dir}/identity.bin: written by a newer torTalk (format 2): install that one",
+                "{dir}/identity.bin: written by a newer torTalk (format 2): update torTalk",
             ),
         ],
     );
@@ -146,21 +145,20 @@ fn keys() {
                 "one bit",
                 Damage::Flip(40),
                 3,
-                "{dir}/keys/intro.mailbox: this key is damaged or another profile's: put it back \
-                 from a backup",
+                "{dir}/keys/intro.mailbox: this key is damaged or belongs to another profile: \
+                 restore it from a backup",
             ),
             (
                 "missing",
                 Damage::Remove,
                 3,
-                "{dir}/keys/intro.mailbox: this key is missing: put it back from a backup",
+                "{dir}/keys/intro.mailbox: this key is missing: restore it from a backup",
             ),
             (
                 "newer",
                 Damage::Put(8, &[0, 2]),
                 3,
-                "{dir}/keys/intro.mailbox: this key was written by a newer torTalk: install that \
-                 one",
+                "{dir}/keys/intro.mailbox: this key was written by a newer torTalk: update torTalk",
             ),
         ],
     );
@@ -256,7 +254,7 @@ fn a_folder_that_is_no_place_for_a_profile() {
         what: "there is one",
         arguments: &["init"],
         code: 3,
-        line: "{dir}: there is a profile already: use it, or choose another folder",
+        line: "{dir}: a profile already exists: use it, or choose another folder",
     }
     .check(&profile);
     let fresh = home.folder("fresh");
@@ -289,13 +287,13 @@ fn a_folder_that_is_no_place_for_a_profile() {
         what: "no profile",
         arguments: &["status"],
         code: 3,
-        line: "{dir}: there is no profile: make one with `tortalk init`",
+        line: "{dir}: no profile found: create one with `tortalk init`",
     }
     .check(&other);
     let missing = Profile::at(&home, "missing");
     missing.run(&["status"]).fails(
         3,
-        &format!("{}: there is no profile: make one with `tortalk init`", missing.dir.display()),
+        &format!("{}: no profile found: create one with `tortalk init`", missing.dir.display()),
     );
     assert!(!missing.dir.exists());
 }

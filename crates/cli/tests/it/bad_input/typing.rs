@@ -194,8 +194,8 @@ fn people_texts_and_files_that_are_not_usable() {
             "nobody",
             &["send", "Carol", "x"],
             5,
-            "nobody is called `Carol`: `tortalk contacts list` shows the names, `tortalk nearby` \
-             who is here",
+            "no one is named `Carol`: see `tortalk contacts list` for your contacts, or `tortalk \
+             nearby` for people nearby",
         ),
         (
             "no contact",
@@ -208,9 +208,9 @@ fn people_texts_and_files_that_are_not_usable() {
             "oneself",
             &["contacts", "add", &own],
             65,
-            "this is your own identity: give the address of somebody else",
+            "this is your own identity: use someone else's invite",
         ),
-        ("no text", &["send", &bobs[0], ""], 65, "the message is empty: write something"),
+        ("no text", &["send", &bobs[0], ""], 65, "the message is empty: enter some text"),
         (
             "a text that is too large",
             &["send", &bobs[0], &large],
@@ -227,20 +227,22 @@ fn people_texts_and_files_that_are_not_usable() {
             "nobody who asks",
             &["requests", "accept", &stranger],
             5,
-            "no contact request from this torTalk number: `tortalk requests list` shows who does",
+            "no contact request from this torTalk number: `tortalk requests list` shows the \
+             pending requests",
         ),
         (
             "nobody who asks, to be declined",
             &["requests", "decline", &bobs[0]],
             5,
-            "no contact request from this torTalk number: `tortalk requests list` shows who does",
+            "no contact request from this torTalk number: `tortalk requests list` shows the \
+             pending requests",
         ),
         (
             "a stranger's own name",
             &["requests", "accept", "Carol"],
             5,
-            "nobody is called `Carol`: `tortalk contacts list` shows the names, `tortalk nearby` \
-             who is here",
+            "no one is named `Carol`: see `tortalk contacts list` for your contacts, or `tortalk \
+             nearby` for people nearby",
         ),
         (
             "nobody to be removed",
@@ -277,7 +279,7 @@ fn people_texts_and_files_that_are_not_usable() {
             "no card",
             &["contacts", "import", "text"],
             65,
-            "the card is not whole: ask for the file again and import it as it is",
+            "the card is incomplete: ask for the file again and import it unchanged",
         ),
         (
             "no file",
@@ -297,8 +299,9 @@ fn a_port_of_somebody_else() {
     let taken = TcpListener::bind((Ipv4Addr::UNSPECIFIED, 0)).unwrap();
     let port = taken.local_addr().unwrap().port();
     profile.settings(&format!("tcp_port = {port}\n"));
-    let line =
-        format!("port {port} is in use: choose another in settings.toml, or none for any free one");
+    let line = format!(
+        "port {port} is in use: choose another in settings.toml, or unset it to use any free port"
+    );
     for arguments in [&["run"][..], &["send", "Bob", "x"], &["chat", "Bob"]] {
         Row { what: "a set port", arguments, code: 1, line: &line }.check(&profile);
     }

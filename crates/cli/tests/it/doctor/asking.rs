@@ -24,7 +24,7 @@ fn without_a_profile() {
     let profile = Profile::at(&home, "none");
     let shown = profile.dir.display();
     let looks = profile.run(&["doctor"]);
-    let line = format!("{shown}: there is no profile: make one with `tortalk init`");
+    let line = format!("{shown}: no profile found: create one with `tortalk init`");
     assert_eq!(first_line(&looks, 1), line);
     assert!(!profile.dir.exists(), "nothing is made");
 }

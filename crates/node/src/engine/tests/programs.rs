@@ -128,12 +128,12 @@ fn what_the_settings_refuse_changes_nothing() {
     for (key, value, part) in [
         ("network.tcp_port", json!(80), "must be a whole number from 1024 to 65535, not 80"),
         ("network.tcp_port", json!("50x0"), "must be a whole number"),
-        ("network.tcp_port", json!(1.5), "a setting is"),
+        ("network.tcp_port", json!(1.5), "a setting must be"),
         ("network.visibility", json!("contact"), "did you mean `contacts`?"),
         ("user.username", json!("a\nb"), "without control characters"),
         ("network.tcp_prot", Json::Null, "did you mean `tcp_port`?"),
-        ("tcp_port", json!(5000), "like `network.tcp_port`"),
-        ("network.peers", json!([1]), "a setting is"),
+        ("tcp_port", json!(5000), "such as `network.tcp_port`"),
+        ("network.peers", json!([1]), "a setting must be"),
         ("network.interfaces", json!([]), "not an empty list"),
         ("identity.path", json!("elsewhere"), "by hand"),
         ("tor.bridges", json!(["192.0.2.1:443", "obfs4 192.0.2.1:443"]), "copy the whole line"),
@@ -149,7 +149,7 @@ fn what_the_settings_refuse_changes_nothing() {
     for (request, part) in [
         (relay("relay.example"), "must be an address such as"),
         (relay("http://192.0.2.1"), "does not use TLS"),
-        (relay(&format!("http://{}.onion", "a".repeat(55) + "d")), "a letter in it is wrong"),
+        (relay(&format!("http://{}.onion", "a".repeat(55) + "d")), "a character is wrong"),
         (
             Request::RemoveRelay { url: "https://relay.example".into() },
             "no relay https://relay.example is configured",

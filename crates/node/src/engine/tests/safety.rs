@@ -230,7 +230,11 @@ fn who_wants_safety_has_it_though_it_cannot_be_written_down() {
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     fs::write(&file, "[server]\nsafety_mod = true\n").unwrap();
     let refused = bench.ask(Request::SetSafety { on: true }).unwrap_err();
-    assert!(refused.message.starts_with("it holds until the node ends"), "{}", refused.message);
+    assert!(
+        refused.message.starts_with("the change applies only until torTalk stops"),
+        "{}",
+        refused.message
+    );
     assert!(outlet.wanted.borrow().on);
     // To be less safe than the file says has to be written first.
     let refused = bench.ask(Request::SetSafety { on: false }).unwrap_err();
