@@ -20,12 +20,16 @@
 //! 3. Call [`Engine::answer_next_query`] as long as it has time.
 //! 4. When idle, call [`Engine::do_background_work`].
 //!
+//! [`connection`] holds the rules for the byte stream of a link, which the driver runs beside the
+//! engine.
+//!
 //! This crate never reads a clock, uses OS randomness, opens a socket or starts a thread. It
 //! reaches storage only through the store and the key set that it is given.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
 mod batch;
+pub mod connection;
 mod contacts;
 mod core_state;
 mod dispatch;

@@ -20,6 +20,7 @@ use std::time::Duration;
 
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 use tortalk_discovery::interfaces::Usable;
+use tortalk_engine::connection::STALL_TIMEOUT;
 use tortalk_link::{Acquaintances, LinkSelf, PeerAuth};
 use tortalk_mesh::{Audience, LinkId, Way};
 use tortalk_model::InstanceId;
@@ -135,7 +136,7 @@ impl Links {
             phase,
             outlet,
             guard: Guard::default(),
-            stall_max: Duration::from_secs(30),
+            stall_max: STALL_TIMEOUT,
             observed: Observed::default(),
             alive: Mutex::new(Some(alive)),
         };

@@ -1,24 +1,23 @@
-//! One connection: a socket, a link machine and the way to the engine.
+//! The socket loop of one link. The rules are in [`tortalk_engine::connection`].
 
 use std::future::Future;
 use std::io;
 use std::mem::MaybeUninit;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use socket2::SockRef;
 use tokio::io::AsyncWriteExt as _;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::sleep_until;
-use tortalk_link::{Link, LinkError, LinkEvent, PeerAuth};
+use tortalk_engine::connection::{CloseReason, Connection};
+use tortalk_link::{Link, LinkError, PeerAuth};
 use tortalk_mesh::{Audience, LinkId, Way};
 use tortalk_model::InstanceId;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_tor::socks::Stream;
-use tortalk_wire::frame::Frame;
-use tortalk_wire::{Bye, ByeReason};
 
 use super::guard::Ticket;
 use super::{DialError, LinkOrder, Links, Orders, WAITING_BYTES_MAX};
@@ -29,8 +28,6 @@ use crate::event::NetEvent;
 const FIRST_READ_BYTES: usize = 2 * 1024;
 /// Read at once from a peer.
 const READ_BYTES: usize = 64 * 1024;
-/// Waiting for a peer that does not read: more is not kept.
-const OUTPUT_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// What is queued when a link is closed gets this long to leave.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
 
@@ -79,22 +76,18 @@ fn start(
 ) {
     let Some(token) = links.token() else { return };
     let Connected { stream, lease } = connected;
-    let connection = Connection {
+    let driver = Driver {
         links: Arc::clone(links),
         id: links.next_id(),
         stream,
         own,
-        link,
+        connection: Connection::new(link, links.stall_max),
         way,
-        out: Vec::new(),
-        written: 0,
-        progress: Instant::now(),
-        unclaimed: 0,
         handing: None,
         faulty: false,
     };
     tokio::spawn(async move {
-        connection.run(ticket, up, lease.as_ref()).await;
+        driver.run(ticket, up, lease.as_ref()).await;
         // The socket is closed by now, so that its place is free.
         drop(lease);
         drop(token);
@@ -103,20 +96,15 @@ fn start(
 
 type Handing = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-struct Connection {
+/// Moves bytes between a socket and its [`Connection`].
+struct Driver {
     links: Arc<Links>,
     id: LinkId,
     stream: Stream,
     /// What we are called on it.
     own: InstanceId,
-    link: Link,
+    connection: Connection,
     way: Way,
-    /// Bytes for the socket, and how many of them it has taken.
-    out: Vec<u8>,
-    written: usize,
-    progress: Instant,
-    /// Bytes read since the last that the engine was given.
-    unclaimed: usize,
     /// What is on its way to the engine; nothing is read meanwhile.
     handing: Option<Handing>,
     /// The peer sent what is no frame.
@@ -147,7 +135,7 @@ async fn tell_end(links: &Links, link: LinkId, handing: Option<Handing>, faulty:
     let _ended = links.to_engine.send(NetEvent::LinkDown { link }).await;
 }
 
-impl Connection {
+impl Driver {
     async fn run(
         mut self,
         mut ticket: Option<Ticket>,
@@ -197,9 +185,9 @@ impl Connection {
         let mut buffer = vec![0; FIRST_READ_BYTES];
         let mut moves = self.links.clock.moves();
         loop {
-            self.refill();
-            let deadline = self.links.clock.instant(self.link.next_deadline().unwrap_or_default());
-            let writing = !self.out.is_empty();
+            let deadline = self.connection.poll(self.links.clock.mono()).map_err(dial_error)?;
+            let deadline = self.links.clock.instant(deadline);
+            let writing = !self.connection.output().is_empty();
             tokio::select! {
                 ready = self.stream.writable(), if writing => {
                     ready.map_err(|error| DialError::NotReached(error.kind()))?;
@@ -216,33 +204,31 @@ impl Connection {
                         return Err(DialError::TurnedAway);
                     }
                     let now = self.links.clock.mono();
-                    if let Err(error) = self.link.receive(&buffer[..read], now) {
+                    if let Err(error) = self.connection.receive(&buffer[..read], now) {
                         // A version list is all that may be waiting for a stranger.
                         let _slow = tokio::time::timeout(FLUSH_MAX, self.flush()).await;
                         return Err(dial_error(error));
                     }
-                    self.unclaimed = read;
                 }
                 () = sleep_until(deadline.into()) => {
-                    self.link.tick(self.links.clock.mono()).map_err(dial_error)?;
+                    self.connection.tick(self.links.clock.mono()).map_err(dial_error)?;
                 }
                 Ok(()) = moves.changed() => {}
                 () = self.links.stopping() => return Err(DialError::Stopping),
             }
-            match self.link.next_event() {
-                Some(LinkEvent::Authenticated(peer)) => return Ok(peer),
-                Some(LinkEvent::Frame(_)) | None => {}
+            if let Some(peer) = self.connection.take_peer() {
+                return Ok(peer);
             }
         }
     }
 
     async fn hand_over_up(&mut self, peer: PeerAuth, orders: Orders) {
-        let handshake_hash = *self.link.handshake_hash().expect("it is through");
+        let handshake_hash = *self.connection.link().handshake_hash().expect("it is through");
         let up = NetEvent::LinkUp {
             link: self.id,
             orders,
             own: self.own,
-            role: self.link.role(),
+            role: self.connection.link().role(),
             peer: tortalk_mesh::PeerAuth {
                 identity: peer.identity,
                 device_id: peer.device_id,
@@ -260,7 +246,6 @@ impl Connection {
         let mut buffer = vec![0; READ_BYTES];
         let mut moves = self.links.clock.moves();
         self.hand_over_frames();
-        self.progress = Instant::now();
         let (links, own) = (Arc::clone(&self.links), self.stream.local_ip());
         let cut_off = async {
             match own {
@@ -270,19 +255,11 @@ impl Connection {
         };
         tokio::pin!(cut_off);
         loop {
-            let waiting = self.out.len() - self.written + self.link.output_len();
-            self.refill();
-            if waiting > OUTPUT_BYTES_MAX {
-                tracing::info!(link = self.id.0, "the peer is not reading");
-                return End::Now;
-            }
-            // A link that has ended by itself has no deadline.
-            let Some(deadline) = self.link.next_deadline() else { return End::Flush };
-            let mut deadline = self.links.clock.instant(deadline);
-            let writing = !self.out.is_empty();
-            if writing {
-                deadline = deadline.min(self.progress + self.links.stall_max);
-            }
+            let deadline = match self.connection.poll(self.links.clock.mono()) {
+                Ok(deadline) => self.links.clock.instant(deadline),
+                Err(reason) => return self.on_close(reason),
+            };
+            let writing = !self.connection.output().is_empty();
             let reading = self.handing.is_none();
             tokio::select! {
                 biased;
@@ -317,20 +294,8 @@ impl Connection {
                     }
                 }
                 () = sleep_until(deadline.into()) => {
-                    if writing && self.progress.elapsed() >= self.links.stall_max {
-                        tracing::info!(link = self.id.0, "the peer is not reading");
-                        return End::Now;
-                    }
-                    match self.link.tick(self.links.clock.mono()) {
-                        Ok(()) => {}
-                        Err(LinkError::Aged) => {
-                            self.link.send(&Frame::Bye(Bye { reason: ByeReason::Age }));
-                            return End::Flush;
-                        }
-                        Err(error) => {
-                            tracing::info!(link = self.id.0, %error, "link closed");
-                            return End::Now;
-                        }
+                    if let Err(reason) = self.connection.tick(self.links.clock.mono()) {
+                        return self.on_close(reason);
                     }
                 }
             }
@@ -347,17 +312,16 @@ impl Connection {
         loop {
             match order {
                 Some(LinkOrder::Admit) => {
-                    if let Some(end) = self.judge_early_bytes() {
-                        return Some(end);
+                    if let Err(reason) = self.admit() {
+                        return Some(self.on_close(reason));
                     }
-                    self.link.admit();
                 }
                 Some(LinkOrder::Send(frames)) => {
-                    frames.iter().for_each(|frame| self.link.send(frame));
+                    frames.iter().for_each(|frame| self.connection.send(frame));
                 }
                 Some(LinkOrder::Drop) => return Some(End::Now),
                 Some(LinkOrder::Close(reason)) => {
-                    self.link.send(&Frame::Bye(Bye { reason }));
+                    self.connection.close(reason);
                     return Some(End::Flush);
                 }
                 // The engine has forgotten this link.
@@ -371,41 +335,36 @@ impl Connection {
         }
     }
 
-    /// What waits in the socket when our `Auth` is due has come too early.
-    fn judge_early_bytes(&mut self) -> Option<End> {
+    fn admit(&mut self) -> Result<(), CloseReason> {
         // Asked of the socket itself: the runtime may not know yet that something is there.
         let mut first = [MaybeUninit::uninit()];
         let waiting = SockRef::from(&self.stream).peek(&mut first).is_ok_and(|len| len > 0);
+        // Any early byte is a fault, so its value does not matter.
         // req: LNK-32
-        if waiting {
-            return self.received(&[0]);
-        }
-        None
+        let unread: &[u8] = if waiting { &[0] } else { &[] };
+        self.connection.admit(unread, self.links.clock.mono())
     }
 
     fn received(&mut self, bytes: &[u8]) -> Option<End> {
-        self.unclaimed = self.unclaimed.saturating_add(bytes.len());
-        let result = self.link.receive(bytes, self.links.clock.mono());
+        let result = self.connection.receive(bytes, self.links.clock.mono());
         self.hand_over_frames();
-        let error = result.err()?;
-        tracing::info!(link = self.id.0, %error, "link closed");
-        self.faulty = matches!(error, LinkError::Frame(_) | LinkError::Peer(_));
-        Some(End::Flush)
+        result.err().map(|reason| self.on_close(reason))
+    }
+
+    fn on_close(&mut self, reason: CloseReason) -> End {
+        match reason {
+            CloseReason::Aged | CloseReason::Ended => {}
+            CloseReason::Stalled => tracing::info!(link = self.id.0, "{reason}"),
+            error => tracing::info!(link = self.id.0, %error, "link closed"),
+        }
+        self.faulty = reason.is_peer_fault();
+        if reason.allows_flush() { End::Flush } else { End::Now }
     }
 
     /// Puts the frames that are there on their way to the engine.
     fn hand_over_frames(&mut self) {
-        let mut frames = Vec::new();
-        while let Some(event) = self.link.next_event() {
-            match event {
-                LinkEvent::Frame(frame) => frames.push(frame),
-                LinkEvent::Authenticated(_) => {}
-            }
-        }
-        if frames.is_empty() {
-            return;
-        }
-        let weight = core::mem::take(&mut self.unclaimed).clamp(1, WAITING_BYTES_MAX);
+        let Some(received) = self.connection.take_frames() else { return };
+        let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));
         let (links, link) = (Arc::clone(&self.links), self.id);
         self.handing = Some(Box::pin(async move {
             let permits = u32::try_from(weight).expect("less than the room there is");
@@ -417,23 +376,11 @@ impl Connection {
         }));
     }
 
-    fn refill(&mut self) {
-        if self.out.is_empty() && self.link.has_output() {
-            self.out = self.link.take_output();
-            self.written = 0;
-            self.progress = Instant::now();
-        }
-    }
-
     /// Writes what the socket takes now.
     fn write(&mut self) -> io::Result<()> {
-        match self.stream.try_write(&self.out[self.written..]) {
+        match self.stream.try_write(self.connection.output()) {
             Ok(written) => {
-                self.progress = Instant::now();
-                self.written += written;
-                if self.written == self.out.len() {
-                    (self.out, self.written) = (Vec::new(), 0);
-                }
+                self.connection.advance(written, self.links.clock.mono());
                 Ok(())
             }
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => Ok(()),
@@ -445,9 +392,7 @@ impl Connection {
     /// the peer has closed too: an unread byte would make the kernel take back
     /// what was written.
     async fn flush(&mut self) {
-        let mut left = core::mem::take(&mut self.out).split_off(self.written);
-        self.written = 0;
-        left.extend(self.link.take_output());
+        let left = self.connection.take_output();
         if self.stream.write_all(&left).await.is_err() || self.stream.shutdown().await.is_err() {
             return;
         }
@@ -486,7 +431,10 @@ async fn handed(handing: &mut Option<Handing>) {
     }
 }
 
-const fn dial_error(error: LinkError) -> DialError {
+const fn dial_error(reason: CloseReason) -> DialError {
+    let (CloseReason::Rejected(error) | CloseReason::TimedOut(error)) = reason else {
+        return DialError::TurnedAway;
+    };
     match error {
         LinkError::NoCommonVersion { .. } => DialError::Version,
         LinkError::SelfDial => DialError::Yourself,

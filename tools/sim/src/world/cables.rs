@@ -4,8 +4,9 @@ use core::net::SocketAddr;
 use core::time::Duration;
 use std::collections::VecDeque;
 
+use tortalk_engine::connection::{Connection, STALL_TIMEOUT};
 use tortalk_keys::link_auth::Role;
-use tortalk_link::{Link, LinkError, LinkEvent};
+use tortalk_link::Link;
 use tortalk_mesh::{Input, LinkAction, LinkId, OnionDial, PeerAuth, Way as LinkWay};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR, LINK_DEAD_AFTER, LINK_LIFE_MAX};
@@ -80,7 +81,7 @@ struct End {
 
 enum Wire {
     Frames,
-    Bytes(Box<Link>),
+    Bytes(Box<Connection>),
 }
 
 #[derive(Default)]
@@ -174,9 +175,10 @@ impl World {
         let wires = match self.plan.wire {
             WireKind::Frames => [Wire::Frames, Wire::Frames],
             WireKind::Bytes => [
-                Wire::Bytes(Box::new(Link::initiator(dialler, within, mine, &mut self.net))),
-                Wire::Bytes(Box::new(Link::responder(answerer, within, theirs, &mut self.net))),
-            ],
+                Link::initiator(dialler, within, mine, &mut self.net),
+                Link::responder(answerer, within, theirs, &mut self.net),
+            ]
+            .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT)))),
         };
         let [first, second] = wires;
         let end = |device, wire| End {
@@ -266,8 +268,9 @@ impl World {
                 let delay = self.latency();
                 self.put(id, side, Packet::Welcome(welcome), delay);
             }
-            Wire::Bytes(link) => {
-                link.admit();
+            Wire::Bytes(connection) => {
+                let now = self.devices[device].now(self.now).mono;
+                connection.admit(&[], now).expect("a simulated socket holds no unread bytes");
                 self.flush(id, side);
             }
         }
@@ -322,8 +325,8 @@ impl World {
                 let delay = self.latency();
                 self.put(id, side, Packet::Frames(frames), delay);
             }
-            Wire::Bytes(link) => {
-                frames.iter().for_each(|frame| link.send(frame));
+            Wire::Bytes(connection) => {
+                frames.iter().for_each(|frame| connection.send(frame));
                 self.flush(id, side);
             }
         }
@@ -332,10 +335,11 @@ impl World {
     /// Puts what a link machine has to say on its way.
     fn flush(&mut self, id: u64, side: usize) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
-        let clock = &self.devices[cable.ends[side].device].clock;
-        let Wire::Bytes(link) = &mut cable.ends[side].wire else { return };
-        let bytes = link.take_output();
-        let tick = link.next_deadline().map(|mono| clock.moment_of(mono));
+        let device = &self.devices[cable.ends[side].device];
+        let Wire::Bytes(connection) = &mut cable.ends[side].wire else { return };
+        let bytes = connection.take_output();
+        let deadline = connection.poll(device.now(self.now).mono).ok();
+        let tick = deadline.map(|mono| device.clock.moment_of(mono));
         if let Some(tick) = tick
             && tick < cable.ends[side].tick
         {
@@ -410,25 +414,20 @@ impl World {
     fn take_bytes(&mut self, id: u64, side: usize, bytes: &[u8]) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
         let mono = self.devices[cable.ends[side].device].now(self.now).mono;
-        let Wire::Bytes(link) = &mut cable.ends[side].wire else { return };
-        let result = link.receive(bytes, mono);
-        let mut events = Vec::new();
-        while let Some(event) = link.next_event() {
-            events.push(event);
+        let Wire::Bytes(connection) = &mut cable.ends[side].wire else { return };
+        let result = connection.receive(bytes, mono);
+        let (peer, received) = (connection.take_peer(), connection.take_frames());
+        let hash = connection.link().handshake_hash().copied();
+        if let Some(peer) = peer {
+            let peer = PeerAuth {
+                identity: peer.identity,
+                device_id: peer.device_id,
+                instance_id: peer.instance_id,
+            };
+            self.up(id, side, peer, hash);
         }
-        let hash = link.handshake_hash().copied();
-        for event in events {
-            match event {
-                LinkEvent::Authenticated(peer) => {
-                    let peer = PeerAuth {
-                        identity: peer.identity,
-                        device_id: peer.device_id,
-                        instance_id: peer.instance_id,
-                    };
-                    self.up(id, side, peer, hash);
-                }
-                LinkEvent::Frame(frame) => self.frame(id, side, frame),
-            }
+        for frame in received.into_iter().flat_map(|received| received.frames) {
+            self.frame(id, side, frame);
         }
         self.flush(id, side);
         if result.is_err() {
@@ -555,20 +554,13 @@ impl World {
                     });
                     silent || old || (late && !end.up)
                 }
-                Wire::Bytes(link) => {
+                Wire::Bytes(connection) => {
                     // The other end's looks are its own, or there would be ever more.
                     if end.tick > self.now {
                         continue;
                     }
                     end.tick = Moment(u64::MAX);
-                    match link.tick(device.now(self.now).mono) {
-                        Ok(()) => false,
-                        Err(LinkError::Aged) => {
-                            link.send(&Frame::Bye(Bye { reason: ByeReason::Shutdown }));
-                            true
-                        }
-                        Err(_) => true,
-                    }
+                    connection.tick(device.now(self.now).mono).is_err()
                 }
             };
             self.flush(id, side);

@@ -26,6 +26,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         "net",
         &[
             "discovery",
+            "engine",
             "api",
             "profile",
             "mesh",
@@ -40,7 +41,10 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     (
         "engine",
-        &["api", "profile", "store", "mesh", "sqlite", "wire", "seal", "keys", "model", "alike"],
+        &[
+            "api", "profile", "store", "mesh", "link", "sqlite", "wire", "seal", "keys", "model",
+            "alike",
+        ],
     ),
     (
         "node",
