@@ -8,12 +8,12 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::path::Path;
 
 use serde::Serialize;
+use tortalk_net::relays;
+use tortalk_net::tor_settings::{listen_address, port_address, tor_options};
 use tortalk_settings::{HostPort, RelayUrl, Settings, Visibility};
 
 use crate::control::protocol::{TorLine, WhichTor};
 use crate::discovery::interfaces::{self, Interface, InterfaceChoice, InterfaceKind};
-use crate::relays;
-use crate::tor_settings::{listen_address, port_address, tor_options};
 
 /// A setting that has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

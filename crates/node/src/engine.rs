@@ -20,25 +20,22 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, oneshot, watch};
 use tortalk_engine::{Asker, Engine};
-use tortalk_keys::link_auth::Role;
-use tortalk_keys::relay::{Authority, RelayAddress};
-use tortalk_mesh::relay::RelayDown;
-use tortalk_mesh::{Input, LinkId, MeshConfig, PeerAuth, Way};
+use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::{InstanceId, RelayKey};
+use tortalk_net::clock::Clock;
+use tortalk_net::event::NetEvent;
+use tortalk_net::links::Links;
+use tortalk_net::onions::Onions;
+use tortalk_net::relays::{OwnRelay, Relays};
+use tortalk_net::safety::Switch;
 use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
-use tortalk_wire::Frame;
 
-use crate::clock::Clock;
 use crate::control::event::EventLine;
 use crate::control::protocol::{RelayState, Request, RequestError, Response};
 use crate::discovery::networks::Networks;
 use crate::handle::Phase;
-use crate::links::{Links, Orders};
-use crate::onions::Onions;
 use crate::profile::Profile;
-use crate::relays::{OwnRelay, RelayReport, Relays};
-use crate::safety::Switch;
 use links::LinkTable;
 pub(crate) use settings::seen_by;
 
@@ -58,32 +55,19 @@ pub(crate) type Answering = oneshot::Sender<Result<Response, RequestError>>;
 pub(crate) enum EngineInput {
     /// Something that the machine takes as it is.
     Mesh(Input),
-    /// A link's peer is authenticated.
-    LinkUp {
-        link: LinkId,
-        orders: Orders,
-        /// What we are called on it.
-        own: InstanceId,
-        role: Role,
-        peer: PeerAuth,
-        handshake_hash: [u8; 64],
-        way: Way,
-    },
-    /// Frames came in.
-    Frames { link: LinkId, frames: Vec<Frame>, weight: usize, _room: OwnedSemaphorePermit },
-    /// A link has ended; comes once for each that was up.
-    LinkDown { link: LinkId },
+    /// An event from a link, a relay or the onion service.
+    Net(NetEvent),
     /// None of the networks is there any more that this machine was on: this is what the node is
     /// called from now on.
     Moved(InstanceId),
-    /// A relay said something.
-    Relay(RelayReport),
-    /// The key of a relay of ours is known now, or why it is not.
-    OwnRelay { authority: Authority, learned: Result<RelayAddress, RelayDown> },
-    /// There is a Tor that links can use, and it needs the profile's keys.
-    WantOnionKeys,
     /// A user or program asks for something.
     Request(Asker, Box<Request>, Answering),
+}
+
+impl From<NetEvent> for EngineInput {
+    fn from(event: NetEvent) -> Self {
+        Self::Net(event)
+    }
 }
 
 /// What the engine needs from the rest of the node.

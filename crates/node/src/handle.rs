@@ -7,12 +7,12 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tortalk_engine::Asker;
 pub(crate) use tortalk_net::Phase;
 pub(crate) use tortalk_net::clock::unix_now;
+use tortalk_net::links::Links;
 
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
 use crate::discovery::interfaces::meant_by;
 use crate::engine::EngineInput;
-use crate::links::Links;
 
 /// Events kept for a listener that is slow.
 pub(crate) const EVENTS_KEPT: usize = 1024;

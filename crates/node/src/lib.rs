@@ -22,12 +22,9 @@ pub mod audit;
 pub mod control;
 mod engine;
 mod handle;
-mod net_input;
 pub mod node;
 
-pub use clock::Clock;
 pub use handle::{Events, Handle, Pending};
-pub use links::listener::{DEFAULT_PORT, ListenError};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
 /// When two names, and a word and what is searched for, are the same.
 pub use tortalk_alike as alike;
@@ -37,7 +34,8 @@ pub use tortalk_model::entropy::Entropy;
 /// The longest text that [`control::protocol::Request::Send`] takes.
 pub use tortalk_model::limits::BODY_BYTES_MAX as TEXT_BYTES_MAX;
 pub use tortalk_model::{InstanceId, UnixMillis};
-use tortalk_net::{clock, links, onions, relays, safety, tor_settings};
+pub use tortalk_net::clock::Clock;
+pub use tortalk_net::links::listener::{DEFAULT_PORT, ListenError};
 pub use tortalk_profile as profile;
 pub use tortalk_profile::entropy;
 pub use tortalk_settings::{

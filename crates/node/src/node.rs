@@ -13,25 +13,25 @@ use tortalk_link::LinkSelf;
 use tortalk_mesh::{Input, MeshConfig};
 use tortalk_model::entropy;
 use tortalk_model::{InstanceId, StoreId};
+use tortalk_net::clock::Clock;
 use tortalk_net::egress::Outlet;
+use tortalk_net::links::Links;
+use tortalk_net::links::listener::{First, ListenError, Listeners, Port, Reach};
+use tortalk_net::onions::Follower;
+use tortalk_net::relays::{self, OwnRelay, Relays};
+use tortalk_net::safety::Switch;
+use tortalk_net::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::{Store, StoreError};
 
 use crate::audit;
-use crate::clock::Clock;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
 use crate::discovery::beacon::Groups;
 use crate::engine::{About, EngineInput, EventLoop, INPUTS_WAITING_MAX, Surroundings, seen_by};
 use crate::entropy::OsEntropy;
 use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
-use crate::links::Links;
-use crate::links::listener::{First, ListenError, Listeners, Port, Reach};
-use crate::onions::Follower;
 use crate::profile::Profile;
-use crate::relays::{self, OwnRelay, Relays};
-use crate::safety::Switch;
-use crate::tor_settings::{TOR_FOLDER, listen_address, tor_options};
 use neighbourhood::Neighbourhood;
 
 /// Links get this long to say goodbye.

@@ -7,15 +7,16 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{Access, Dial, Input, LinkAction, OnionDial, RelayAction};
 use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
+use tortalk_net::event::NetEvent;
+use tortalk_net::links::DialError;
+use tortalk_net::links::onion::Onion;
+use tortalk_net::relays::Relays;
 
 use super::{Answering, EngineInput, NodeDriver};
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
 use crate::entropy::OsEntropy;
-use crate::links::DialError;
-use crate::links::onion::Onion;
 use crate::profile::KeySet;
-use crate::relays::Relays;
 
 /// Sends a request's result to the task that waits for it.
 pub(crate) struct ChannelResponder(Answering);
@@ -139,21 +140,29 @@ impl NodeDriver {
             EngineInput::Request(asker, request, answer) => {
                 In::Request(asker, request, ChannelResponder(answer))
             }
-            EngineInput::Mesh(input) => {
+            EngineInput::Mesh(input) | EngineInput::Net(NetEvent::Mesh(input)) => {
                 if matches!(input, Input::AddressUp) {
                     self.around.relays.iter().for_each(Relays::try_now);
                 }
                 In::Mesh(input)
             }
-            EngineInput::LinkUp { link, orders, own, role, peer, handshake_hash, way } => {
+            EngineInput::Net(NetEvent::LinkUp {
+                link,
+                orders,
+                own,
+                role,
+                peer,
+                handshake_hash,
+                way,
+            }) => {
                 self.table.insert(link, orders);
                 In::LinkUp { link, own, role, peer, handshake_hash, way }
             }
-            EngineInput::Frames { link, frames, weight, _room: room } => {
+            EngineInput::Net(NetEvent::Frames { link, frames, weight, _room: room }) => {
                 self.room = Some(room);
                 In::Frames { link, frames, weight }
             }
-            EngineInput::LinkDown { link } => {
+            EngineInput::Net(NetEvent::LinkDown { link }) => {
                 self.table.remove(link);
                 In::LinkDown { link }
             }
@@ -163,17 +172,17 @@ impl NodeDriver {
                 }
                 In::Moved(instance_id)
             }
-            EngineInput::Relay(report) => {
+            EngineInput::Net(NetEvent::Relay(report)) => {
                 let weight = report.weight();
                 // Reports from a connection that was closed meanwhile are dropped.
                 let input = self.around.relays.as_mut().and_then(|relays| relays.take(report));
                 input.map_or(In::Handled { weight }, |input| In::Relay { input, weight })
             }
-            EngineInput::OwnRelay { authority, learned } => {
+            EngineInput::Net(NetEvent::OwnRelay { authority, learned }) => {
                 self.learned(core, &authority, learned);
                 In::Handled { weight: 0 }
             }
-            EngineInput::WantOnionKeys => {
+            EngineInput::Net(NetEvent::WantOnionKeys) => {
                 self.give_onion_keys();
                 In::Handled { weight: 0 }
             }

@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use tortalk_mesh::{LinkAction, LinkId};
+use tortalk_net::links::{LinkOrder, Orders};
 use tortalk_wire::Frame;
-
-use crate::links::{LinkOrder, Orders};
 
 /// Every link between its `LinkUp` and its `LinkDown`.
 #[derive(Debug, Default)]

@@ -6,13 +6,13 @@ use tortalk_mesh::Read as _;
 use tortalk_mesh::relay::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::{RelayKey, UnixMillis};
+use tortalk_net::relays::{Condition, OwnRelay, has_onion, own_relays};
 use tortalk_settings::{SETTINGS_FILE, Settings};
 use tortalk_store::StoreError;
 
 use super::NodeDriver;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{ContactRelay, RelayLine, RelayState, Unreached};
-use crate::relays::{Condition, OwnRelay, has_onion, own_relays};
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
 const RELAY_STATES_MAX: usize = 1024;

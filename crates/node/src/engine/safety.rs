@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use tortalk_engine::{Core, LinkedTo, QueryError, stranger};
 use tortalk_mesh::{Read as _, Way as LinkWay};
+use tortalk_net::safety::Shown;
 use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 use tortalk_tor::PortAddress;
@@ -18,7 +19,6 @@ use crate::control::protocol::{
     TorLine, TorState, Way, WayLine, WayTo, WhichTor,
 };
 use crate::discovery::networks::TrustError;
-use crate::safety::Shown;
 
 impl NodeDriver {
     /// How it stands. Where the store fails the ways are left out: that is told by

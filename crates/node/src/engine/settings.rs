@@ -9,6 +9,7 @@ use std::path::PathBuf;
 use serde_json::Value as Json;
 use tortalk_engine::{Core, Host, QueryError};
 use tortalk_mesh::{Command, MeshConfig, Visibility};
+use tortalk_net::tor_settings::tor_options;
 use tortalk_settings::{
     Change, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
 };
@@ -20,7 +21,6 @@ use crate::control::protocol::{
 };
 use crate::discovery::interfaces;
 use crate::profile::check_onions;
-use crate::tor_settings::tor_options;
 
 /// What a change of the settings is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

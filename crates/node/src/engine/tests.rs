@@ -5,15 +5,16 @@ use std::time::Duration;
 
 use tempfile::TempDir;
 use tokio::sync::Notify;
-use tortalk_mesh::{Visibility, Write};
+use tortalk_keys::link_auth::Role;
+use tortalk_mesh::{LinkId, PeerAuth, Visibility, Way, Write};
 use tortalk_model::{DeviceId, IdentityKey, InstanceId, UnixMillis};
+use tortalk_net::links::LinkOrder;
 
 use super::*;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::ErrorKind;
 use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
-use crate::links::LinkOrder;
 use crate::profile::{self, Argon2Cost, NewProfile};
 
 /// An engine that the test drives by hand.
@@ -102,7 +103,7 @@ impl Bench {
         identity: IdentityKey,
     ) -> mpsc::UnboundedReceiver<LinkOrder> {
         let (orders, given) = mpsc::unbounded_channel();
-        let up = EngineInput::LinkUp {
+        let up = EngineInput::Net(NetEvent::LinkUp {
             link: LinkId(number),
             orders,
             own: self.node.engine.core().config().instance_id,
@@ -114,7 +115,7 @@ impl Bench {
             },
             handshake_hash: [0; 64],
             way: Way::Address(([192, 0, 2, 1], 45_454).into()),
-        };
+        });
         assert!(self.inputs.try_send(up).is_ok(), "there is room");
         self.node.engine.run_batch().unwrap();
         given

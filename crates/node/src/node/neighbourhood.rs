@@ -8,6 +8,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, mpsc, watch};
 use tortalk_mesh::{Input, MeshConfig, Visibility};
 use tortalk_model::{InstanceId, entropy};
+use tortalk_net::links::Links;
 use tortalk_settings::{HostPort, Settings};
 
 use crate::discovery::beacon::Groups;
@@ -16,7 +17,6 @@ use crate::discovery::networks::Networks;
 use crate::discovery::{Discovery, DiscoveryEvent, DiscoveryOptions, Use};
 use crate::engine::{EngineInput, Surroundings};
 use crate::entropy::OsEntropy;
-use crate::links::Links;
 
 /// Peers named in the settings are tried again this often.
 const PEERS_EVERY: Duration = Duration::from_secs(30);

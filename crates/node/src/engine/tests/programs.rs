@@ -4,11 +4,11 @@ use serde_json::{Value as Json, json};
 use tortalk_keys::RelaySecret;
 use tortalk_mesh::Evidence;
 use tortalk_model::MessageId;
+use tortalk_net::relays::own_relays;
 use tortalk_settings::{SETTINGS_FILE, keep_onion, pin_relay};
 
 use super::*;
 use crate::control::protocol::{SettingsLine, Visible};
-use crate::relays::own_relays;
 
 impl Bench {
     fn write_to(&mut self, who: u8, text: &str) -> String {

@@ -4,6 +4,8 @@ use std::fs;
 
 use serde_json::json;
 use tokio::sync::watch;
+use tortalk_net::relays::own_relays;
+use tortalk_net::safety::{Shown, Wanted};
 use tortalk_settings::SETTINGS_FILE;
 use tortalk_testkit::disk::{Fault, failing};
 use tortalk_tor::PortAddress;
@@ -14,8 +16,6 @@ use super::*;
 use crate::control::protocol::{self, Safety, TorLine, TorState, Way, WayTo, WhichTor};
 use crate::discovery::interfaces::{Interface, InterfaceKind};
 use crate::discovery::networks::{Attached, Gateway, Networks};
-use crate::relays::own_relays;
-use crate::safety::{Shown, Wanted};
 
 /// Who opens the connections of a bench: this test.
 struct Outlet {
