@@ -152,7 +152,7 @@ fn what_the_settings_refuse_changes_nothing() {
         (relay(&format!("http://{}.onion", "a".repeat(55) + "d")), "a character is wrong"),
         (
             Request::RemoveRelay { url: "https://relay.example".into() },
-            "no relay https://relay.example is configured",
+            "no relay https://relay.example:443 is configured",
         ),
     ] {
         let refused = bench.ask(request).unwrap_err();
