@@ -9,9 +9,6 @@ const RUST_LINES: (usize, usize) = (400, 800);
 const RUST_COLUMNS: usize = 100;
 /// Bytes of any file.
 const FILE_BYTES_MAX: u64 = 1024 * 1024;
-/// Lines of documents, by the beginning of their path.
-const DOCUMENT_LINES: &[(&str, usize)] =
-    &[("README.md", 100), ("CONTRIBUTING.md", 150), ("spec/", 500)];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     let mut long = Vec::new();
@@ -33,15 +30,6 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
     if !long.is_empty() {
         report.note(format!("longer than {} lines: {}", RUST_LINES.0, long.join(", ")));
-    }
-    for (path, text) in tree.matching("", ".md") {
-        let limit = DOCUMENT_LINES.iter().find(|(start, _)| path.starts_with(start));
-        let lines = text.lines().count();
-        if let Some((_, limit)) = limit
-            && lines > *limit
-        {
-            report.fault(path, 0, format!("{lines} lines, more than {limit}; say it shorter"));
-        }
     }
     for (path, bytes) in tree.sizes() {
         if bytes > FILE_BYTES_MAX {

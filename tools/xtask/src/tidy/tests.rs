@@ -198,11 +198,8 @@ fn frames_are_matched_in_three_crates_only() {
 #[test]
 fn files_stay_small() {
     let lines = |n: usize| "x\n".repeat(n);
-    clean(sizes::check, &[("crates/a/src/lib.rs", &lines(800)), ("spec/link.md", &lines(500))]);
+    clean(sizes::check, &[("crates/a/src/lib.rs", &lines(800)), ("README.md", &lines(900))]);
     one(sizes::check, &[("a.rs", &lines(801))], "a.rs:1: ", "801 lines");
-    one(sizes::check, &[("spec/link.md", &lines(501))], "spec/link.md:1: ", "501 lines");
-    one(sizes::check, &[("README.md", &lines(101))], "README.md:1: ", "101 lines");
-    clean(sizes::check, &[("crates/README.md", &lines(300))]);
     let wide = format!("\n{}", "é".repeat(101));
     one(sizes::check, &[("a.rs", &wide)], "a.rs:2: ", "101 columns");
     clean(sizes::check, &[("a.rs", &"é".repeat(100))]);
