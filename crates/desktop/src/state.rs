@@ -14,12 +14,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_client::doctor::{self, Value};
 use tortalk_client::words::first_name;
 use tortalk_client::words::safety::{Stand, stand};
-use tortalk_node::alike;
 use tortalk_node::control::protocol::{
     ContactRelay, MessageLine, NetworkLine, RelayLine, Request, RequestedLine, Safety,
     SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
+use tortalk_node::textnorm;
 use zeroize::Zeroizing;
 
 use crate::notice_text::NoticeText;
@@ -490,8 +490,8 @@ impl State {
 
     /// A contact of the same name as somebody who is none: words have to say so.
     pub fn namesake(&self, id: &PersonId) -> Option<&Person> {
-        let name = alike::name(self.name_of(id));
-        let same = |person: &&Person| person.id != *id && alike::name(&person.name) == name;
+        let name = textnorm::name(self.name_of(id));
+        let same = |person: &&Person| person.id != *id && textnorm::name(&person.name) == name;
         self.people.values().find(same).filter(|_| !name.is_empty())
     }
 

@@ -11,7 +11,7 @@ pub(crate) struct Contacts {
     /// In the order in which they were added.
     all: Vec<Contact>,
     places: BTreeMap<IdentityKey, usize>,
-    /// By their names as these are compared ([`tortalk_alike::name`]).
+    /// By their names as these are compared ([`tortalk_textnorm::name`]).
     called: BTreeMap<String, Vec<IdentityKey>>,
 }
 
@@ -50,7 +50,7 @@ impl Contacts {
             return;
         }
         before.iter().for_each(|before| self.forget_name(&identity, before));
-        self.called.entry(tortalk_alike::name(&name)).or_default().push(identity);
+        self.called.entry(tortalk_textnorm::name(&name)).or_default().push(identity);
     }
 
     pub(crate) fn remove(&mut self, identity: &IdentityKey) {
@@ -65,7 +65,7 @@ impl Contacts {
     }
 
     fn forget_name(&mut self, identity: &IdentityKey, name: &str) {
-        let alike = tortalk_alike::name(name);
+        let alike = tortalk_textnorm::name(name);
         let Some(called) = self.called.get_mut(&alike) else { return };
         called.retain(|other| other != identity);
         if called.is_empty() {

@@ -46,7 +46,7 @@ impl WhoError {
 }
 
 /// Finds the one person that `who` means: a contact's name, however it is typed
-/// ([`tortalk_alike::name`]), a `mesh:` address with whatever was pasted around it, or at
+/// ([`tortalk_textnorm::name`]), a `mesh:` address with whatever was pasted around it, or at
 /// least eight hexadecimal digits of an identity among the contacts and `nearby`. All 64
 /// digits need not be known; where they are, they mean nobody else, whatever people are called.
 ///
@@ -65,7 +65,7 @@ pub(crate) fn resolve(
         // A name may have `mesh:` in it.
         Err(error) => Some(error),
     };
-    let wanted = tortalk_alike::name(who);
+    let wanted = tortalk_textnorm::name(who);
     if let Some(identity) = crate::hex::decode(&wanted).map(IdentityKey::from_bytes)
         && (contacts.get(&identity).is_some() || nearby.contains(&identity))
     {

@@ -19,15 +19,15 @@
 #![deny(missing_docs)]
 
 pub mod audit;
+mod compat;
 pub mod control;
 mod engine;
 mod handle;
 pub mod node;
 
+pub use compat::alike;
 pub use handle::{Events, Handle, Pending};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
-/// When two names, and a word and what is searched for, are the same.
-pub use tortalk_alike as alike;
 pub use tortalk_discovery as discovery;
 pub use tortalk_keys::{invite, name, recovery};
 pub use tortalk_model::entropy::Entropy;
@@ -43,4 +43,6 @@ pub use tortalk_settings::{
 };
 pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, StoreFault};
 pub use tortalk_store::StoreError;
+/// When two names, and a word and what is searched for, are the same.
+pub use tortalk_textnorm as textnorm;
 pub use tortalk_tor::install;

@@ -7,14 +7,14 @@
 //! in which they are compared. Until all are there, a search opens what it goes through.
 //!
 //! - a word is a run of letters and digits; it is put down without case and accents
-//!   ([`tortalk_alike::letters`]) with a space in front, and all else is left out;
+//!   ([`tortalk_textnorm::letters`]) with a space in front, and all else is left out;
 //! - scripts that put no spaces between words count each character as a word.
 //!
 //! A query word is put down in the same way and then sought as it is. So it is
 //! found at the start of words, and what punctuation or script made into
 //! several words must occur in one piece.
 
-use tortalk_alike::{composed, is_unspaced, letters};
+use tortalk_textnorm::{composed, is_unspaced, letters};
 use zeroize::Zeroizing;
 
 /// Bytes that one block holds, unless a single text is longer. A block never

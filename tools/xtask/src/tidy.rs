@@ -50,7 +50,7 @@ fn check(tree: &Tree, report: &mut Report) {
 
 /// The crates that are machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] =
-    &["model", "keys", "seal", "wire", "link", "mesh", "alike", "api", "engine"];
+    &["model", "keys", "seal", "wire", "link", "mesh", "textnorm", "api", "engine"];
 
 /// Which section of a manifest names a dependency.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use std::path::Path;
 
 use serde_json::json;
 use tortalk_client::session::Reach;
-use tortalk_node::alike;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
+use tortalk_node::textnorm;
 
 use super::meeting::{self, Asked};
 use super::{read_text, yes_or_no};
@@ -137,7 +137,8 @@ async fn list(context: &Context) -> Result<(), Failure> {
 fn twins(contacts: &[ContactLine]) -> Vec<String> {
     let mut named: BTreeMap<String, (&str, usize)> = BTreeMap::new();
     for contact in contacts {
-        named.entry(alike::name(&contact.name)).or_insert_with(|| (contact.name.trim(), 0)).1 += 1;
+        let normalised = textnorm::name(&contact.name);
+        named.entry(normalised).or_insert_with(|| (contact.name.trim(), 0)).1 += 1;
     }
     let several = named.into_values().filter(|(_, count)| *count > 1);
     several.map(|(name, _)| text::one_line(name)).collect()

@@ -43,7 +43,7 @@ impl Book {
     pub(super) fn call(&mut self, identity: &IdentityKey, name: &str) {
         let Some(known) = self.known.get_mut(identity) else { return };
         name.clone_into(&mut known.contact.name);
-        let alike = tortalk_alike::name(name);
+        let alike = tortalk_textnorm::name(name);
         let before = core::mem::replace(&mut known.alike, alike.clone());
         *self.called.entry(alike).or_default() += 1;
         self.forget_name(&before);

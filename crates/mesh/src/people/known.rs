@@ -54,7 +54,7 @@ impl Known {
         let reread = |bytes: &Option<Vec<u8>>| Card::reread(bytes.as_deref()?).ok();
         let (card, intro_card) = (reread(&contact.card), reread(&contact.recovery.ask_by));
         let mut known = Self {
-            alike: tortalk_alike::name(&contact.name),
+            alike: tortalk_textnorm::name(&contact.name),
             contact,
             card: None,
             intro_card,

@@ -34,7 +34,7 @@ impl People {
     /// This name, or with a number behind it where another contact has it already.
     pub(crate) fn free_name(&self, identity: &IdentityKey, wanted: &str) -> FreeName {
         let wanted = wanted.trim();
-        let is_taken = |name: &str| self.contacts.is_taken(&tortalk_alike::name(name), identity);
+        let is_taken = |name: &str| self.contacts.is_taken(&tortalk_textnorm::name(name), identity);
         if !is_taken(wanted) {
             return FreeName { name: wanted.to_owned(), wanted: None };
         }

@@ -6,20 +6,22 @@ use crate::report::Report;
 
 /// Arrows between our crates: left may name right. Anything else is a fault.
 const ARROWS: &[(&str, &[&str])] = &[
-    ("alike", &[]),
+    ("textnorm", &[]),
+    // The deprecated name of `textnorm`.
+    ("alike", &["textnorm"]),
     ("model", &[]),
     ("keys", &["model"]),
     ("seal", &["keys", "model"]),
     ("wire", &["model"]),
     ("link", &["wire", "keys", "model"]),
-    ("mesh", &["wire", "seal", "keys", "model", "alike"]),
+    ("mesh", &["wire", "seal", "keys", "model", "textnorm"]),
     ("rpc", &["wire", "model"]),
     ("sqlite", &[]),
     ("settings", &[]),
     ("qr", &[]),
     ("tor", &["keys", "model"]),
     ("api", &[]),
-    ("store", &["mesh", "sqlite", "model", "keys", "seal", "alike"]),
+    ("store", &["mesh", "sqlite", "model", "keys", "seal", "textnorm"]),
     ("profile", &["store", "mesh", "sqlite", "settings", "seal", "keys", "model"]),
     ("discovery", &["api", "mesh", "wire", "model", "settings"]),
     (
@@ -43,7 +45,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         "engine",
         &[
             "api", "profile", "store", "mesh", "link", "sqlite", "wire", "seal", "keys", "model",
-            "alike",
+            "textnorm",
         ],
     ),
     (
@@ -59,7 +61,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "sqlite",
             "settings",
             "tor",
-            "alike",
+            "textnorm",
             "api",
             "profile",
             "discovery",
@@ -132,7 +134,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("mesh", &["thiserror", "zeroize"]),
     ("api", &["serde", "serde_json", "thiserror"]),
     ("engine", &["data-encoding", "thiserror", "tracing"]),
-    ("alike", &["icu_casemap", "icu_normalizer"]),
+    ("textnorm", &["icu_casemap", "icu_normalizer"]),
 ];
 
 /// Libraries that only these crates may name outside tests. A star ends a prefix.
@@ -156,8 +158,8 @@ const NAMED_BY: &[(&str, &[&str])] = &[
     ("clap*", &["cli", "relay", "sim", "desktop", "shim", "xtask"]),
     ("egui*", &["desktop"]),
     ("eframe", &["desktop"]),
-    ("icu_casemap", &["alike"]),
-    ("icu_normalizer", &["alike"]),
+    ("icu_casemap", &["textnorm"]),
+    ("icu_normalizer", &["textnorm"]),
     ("icu_*", &["desktop"]),
     ("rqrr", &["qr"]),
 ];

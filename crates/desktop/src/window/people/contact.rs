@@ -1,7 +1,7 @@
 //! What can be done with a contact: compare numbers, another name, remove, block.
 
 use eframe::egui::{Align, Layout, Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
-use tortalk_node::alike;
+use tortalk_node::textnorm;
 
 use super::parts::{buttons, name_fault, points, says, told};
 use crate::look::{
@@ -178,9 +178,9 @@ pub(super) fn rename(
             select_all(ui, &field, name);
         }
         let name = name.trim();
-        let alike = alike::name(name);
+        let alike = textnorm::name(name);
         let mut others = scene.state.people.values().filter(|person| person.id != *who);
-        if others.any(|person| alike::name(&person.name) == alike) {
+        if others.any(|person| textnorm::name(&person.name) == alike) {
             ui.add_space(4.0);
             label(ui, Type::Small, theme::of(ui).warn, &say("people-rename-twice"));
         }

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use tortalk_node::alike::{composed, is_unspaced, letters};
+use tortalk_node::textnorm::{composed, is_unspaced, letters};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 /// Letters before the first word that was found; more are left out.
