@@ -379,8 +379,11 @@ fn replace(file: &Path, contents: &[u8]) -> io::Result<()> {
 }
 
 fn write_beside(beside: &Path, file: &Path, contents: &[u8]) -> io::Result<()> {
+    // A crash may have left the temporary file. `create_new` never follows a symlink, and fails
+    // if the name is still taken.
+    let _absent = fs::remove_file(beside);
     let mut options = OpenOptions::new();
-    options.write(true).create(true).truncate(true);
+    options.write(true).create_new(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut new = options.open(beside)?;

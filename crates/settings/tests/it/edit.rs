@@ -311,6 +311,20 @@ fn rights_and_links_stay() {
     assert_eq!(std::fs::read_to_string(&real).unwrap(), "[user]\nusername = \"Bob\"\n");
 }
 
+#[cfg(unix)]
+#[test]
+fn a_symlink_at_the_temporary_name_is_not_followed() {
+    let dir = tempfile::tempdir().unwrap();
+    let (file, other) = (dir.path().join("settings.toml"), dir.path().join("other"));
+    std::fs::write(&file, "[user]\nusername = \"Alice\"\n").unwrap();
+    std::fs::write(&other, "unrelated").unwrap();
+    std::os::unix::fs::symlink(&other, dir.path().join(".settings.toml.new")).unwrap();
+    set(&file, "user", "username", &name("Bob")).unwrap();
+    assert_eq!(std::fs::read_to_string(&other).unwrap(), "unrelated");
+    assert!(std::fs::symlink_metadata(&file).unwrap().is_file());
+    assert_eq!(std::fs::read_to_string(&file).unwrap(), "[user]\nusername = \"Bob\"\n");
+}
+
 #[test]
 fn a_missing_file_is_not_made() {
     let dir = tempfile::tempdir().unwrap();
