@@ -128,7 +128,7 @@ pub async fn under(
         }
     }
     let count = usize::from(plan.addresses) * plan.connections;
-    ctx.log.add(Direction::Note, format!("{count} connections attack"), &[]);
+    ctx.log.add(Direction::Note, format!("attacking with {count} connections"), &[]);
     let served = services(ctx, honest, Instant::now() + ATTACK_TIME).await;
     let after = resident(target);
     attackers.shutdown_background();
@@ -137,14 +137,14 @@ pub async fn under(
     let attacked = served.map_err(|verdict| during(verdict, effort))?;
     let growth = after?.saturating_sub(before);
     let text = format!(
-        "effort {effort}; slowest service {} ms, {} ms in calm; memory grew by {} KiB",
+        "effort {effort}; slowest response {} ms, {} ms without load; memory grew by {} KiB",
         ms(attacked),
         ms(calm),
         growth >> 10
     );
     ctx.log.add(Direction::Note, text, &[]);
     if effort < plan.effort_min {
-        return Err(Verdict::Inconclusive(format!("the attack came to {effort} steps only")));
+        return Err(Verdict::Inconclusive(format!("the attack completed only {effort} steps")));
     }
     check(growth <= GROWTH_MAX, || {
         format!("the target's memory grew by {} MiB under attack", growth >> 20)
@@ -154,7 +154,7 @@ pub async fn under(
 }
 
 fn during(verdict: Verdict, effort: u64) -> Verdict {
-    let text = format!("while attacked ({effort} steps): {}", verdict.detail());
+    let text = format!("under attack ({effort} steps): {}", verdict.detail());
     match verdict {
         // Somebody who is not served within the deadline is what an attacker wants.
         Verdict::Fail(_) | Verdict::Inconclusive(_) => Verdict::Fail(text),
@@ -193,7 +193,7 @@ async fn services(
 
 /// The memory that the target's process holds, bytes.
 fn resident(target: &Spawned) -> Result<u64, Verdict> {
-    let lacking = || Verdict::Error("the target's memory cannot be read in /proc".to_owned());
+    let lacking = || Verdict::Error("cannot read the target's memory usage from /proc".to_owned());
     let id = target.process_id().ok_or_else(lacking)?;
     let status = std::fs::read_to_string(format!("/proc/{id}/status")).map_err(|_| lacking())?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).ok_or_else(lacking)?;

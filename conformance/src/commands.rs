@@ -70,10 +70,10 @@ pub(crate) async fn null_targets(only: &str) -> Acted {
             null.about
         );
         for id in &wrong {
-            say!("  {id} passes, and may not: its oracle is too weak");
+            say!("  {id} passes but must not: its oracle is too weak");
         }
         for id in may.iter().filter(|id| !found.passed.contains(&id.as_str())) {
-            say!("  {id} does not pass any more: take it out of null-targets.toml");
+            say!("  {id} no longer passes: remove it from null-targets.toml");
         }
         unexpected += wrong.len();
         ran += 1;
@@ -144,7 +144,7 @@ pub(crate) fn requirements(cli: &Cli) -> Acted {
         let blessed = coverage.blessed(&lock, ids);
         let path = Path::new("conformance/uncovered.lock");
         std::fs::write(path, blessed.text()).map_err(|error| {
-            usage(format!("{}: {error}; run in the repository", path.display()))
+            usage(format!("{}: {error}; run this inside the repository", path.display()))
         })?;
         let (before, after) = (lock.ids.len(), blessed.ids.len());
         say!("{}: {before} ids before, {after} now, {} open", path.display(), blessed.open);
@@ -153,9 +153,9 @@ pub(crate) fn requirements(cli: &Cli) -> Acted {
     coverage.faults.iter().for_each(|line| say!("{line}"));
     if !coverage.stale.is_empty() {
         let ids = coverage.stale.join(" ");
-        say!("uncovered.lock: not needed there any more: {ids}; `--uncovered --bless`");
+        say!("uncovered.lock: obsolete entries: {ids}; run `--uncovered --bless`");
     }
     let held = coverage.faults.is_empty() && coverage.stale.is_empty();
-    say!("{} of the lock, {} open", lock.ids.len(), coverage.open().len());
+    say!("{} in the lock file, {} open", lock.ids.len(), coverage.open().len());
     Ok(if held { Exit::Passed } else { Exit::Failed })
 }

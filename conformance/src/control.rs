@@ -57,13 +57,15 @@ impl Control {
     /// A failure when it is none.
     pub async fn connect(path: &Path, log: Log) -> Result<Self, Verdict> {
         let stream = UnixStream::connect(path).await.map_err(|error| {
-            Verdict::Fail(format!("no control channel, though {{control}} is there: {error}"))
+            Verdict::Fail(format!("no control channel, although --spawn has {{control}}: {error}"))
         })?;
         let (read, write) = stream.into_split();
         let mut control = Self { read: BufReader::new(read), write, asked: 0, log };
         match control.ask(NO_SUCH_THING, json!({})).await? {
             Err(declined) if declined.error == "unsupported" => Ok(control),
-            other => Err(Verdict::Fail(format!("it knows {NO_SUCH_THING}: {other:?}"))),
+            other => Err(Verdict::Fail(format!(
+                "the target claims to support {NO_SUCH_THING}: {other:?}"
+            ))),
         }
     }
 
@@ -85,7 +87,7 @@ impl Control {
         line.insert("do".to_owned(), json!(what));
         let line = Value::Object(line).to_string();
         self.log.add(Direction::Note, format!("control → {line}"), &[]);
-        let broken = |error| Verdict::Fail(format!("the control channel breaks: {error}"));
+        let broken = |error| Verdict::Fail(format!("the control channel failed: {error}"));
         self.write.write_all(format!("{line}\n").as_bytes()).await.map_err(broken)?;
         let mut answer = String::new();
         let read = timeout(ANSWER_WITHIN, self.read.read_line(&mut answer)).await;
@@ -93,13 +95,13 @@ impl Control {
         read.map_err(|_late| late())?.map_err(broken)?;
         self.log.add(Direction::Note, format!("control ← {}", answer.trim_end()), &[]);
         let answer: Value = serde_json::from_str(&answer)
-            .map_err(|error| Verdict::Fail(format!("no answer of a control channel: {error}")))?;
-        check(answer["id"] == self.asked, || "an answer with another id".to_owned())?;
+            .map_err(|error| Verdict::Fail(format!("invalid control channel response: {error}")))?;
+        check(answer["id"] == self.asked, || "the response has a different id".to_owned())?;
         if let Some(error) = answer["error"].as_str() {
             let why = answer["why"].as_str().unwrap_or_default().to_owned();
             return Ok(Err(Declined { error: error.to_owned(), why }));
         }
-        check(answer["ok"].is_object(), || "an answer without `ok`".to_owned())?;
+        check(answer["ok"].is_object(), || "the response has no `ok`".to_owned())?;
         Ok(Ok(answer["ok"].clone()))
     }
 
@@ -121,7 +123,8 @@ impl Control {
     pub async fn card(&mut self) -> Result<Card, Verdict> {
         let answer = self.have("card.export", json!({})).await?;
         let bytes = bytes(&answer["card"])?;
-        Card::read(&bytes).map_err(|refusal| Verdict::Fail(format!("its own card: {refusal}")))
+        Card::read(&bytes)
+            .map_err(|refusal| Verdict::Fail(format!("cannot get the target's card: {refusal}")))
     }
 
     /// The user writes to somebody; gives the message's id.
@@ -132,7 +135,7 @@ impl Control {
         let arguments = json!({"identity": hex(&to.identity()), "text": text});
         let answer = self.have("send", arguments).await?;
         let id = bytes(&answer["message_id"])?;
-        id.try_into().map_err(|_| Verdict::Fail("a message_id has 32 bytes".to_owned()))
+        id.try_into().map_err(|_| Verdict::Fail("a message_id must have 32 bytes".to_owned()))
     }
 
     /// What the user is shown of a message: the state's word, and how many have it.
@@ -156,7 +159,7 @@ impl Control {
             if shown == word {
                 return Ok(());
             }
-            check(Instant::now() < until, || format!("shown as {shown} and not as {word}"))?;
+            check(Instant::now() < until, || format!("shown as {shown} instead of {word}"))?;
             // The condition is the word; this only keeps the loop from spinning.
             sleep(Duration::from_millis(20)).await;
         }
@@ -194,7 +197,7 @@ impl Control {
     /// As [`Self::have`]; `not-tested` where the target does not count that.
     pub async fn counter(&mut self, name: &str) -> Result<u64, Verdict> {
         let answer = self.have("counters", json!({})).await?;
-        let none = || Verdict::NotTested(format!("the target does not count {name}"));
+        let none = || Verdict::NotTested(format!("the target has no counter {name}"));
         answer[name].as_u64().ok_or_else(none)
     }
 
@@ -217,6 +220,6 @@ pub fn hex(bytes: &[u8]) -> String {
 
 fn bytes(value: &Value) -> Result<Vec<u8>, Verdict> {
     let text = value.as_str().unwrap_or_default();
-    let none = |_| Verdict::Fail(format!("no hexadecimal bytes: {value}"));
+    let none = |_| Verdict::Fail(format!("invalid hexadecimal bytes: {value}"));
     HEXLOWER.decode(text.as_bytes()).map_err(none)
 }

@@ -70,7 +70,7 @@ impl Ctx {
     /// # Errors
     /// `not-tested` when the suite was not told how to start one.
     pub fn program(&self) -> Result<Arc<Program>, Verdict> {
-        let lacking = || Verdict::NotTested("it needs --spawn".to_owned());
+        let lacking = || Verdict::NotTested("needs --spawn".to_owned());
         self.program.clone().ok_or_else(lacking)
     }
 
@@ -84,12 +84,13 @@ impl Ctx {
         let program = self.program()?;
         let wanted = settings.as_object().is_some_and(|map| !map.is_empty());
         if wanted && !program.takes("settings") {
-            let text = "the command line of --spawn has no {settings}";
+            let text = "the --spawn command has no {settings}";
             return Err(Verdict::NotTested(text.to_owned()));
         }
         let started = program.start(settings).await;
-        let spawned = started.map_err(|e| Verdict::Fail(format!("it does not start: {e}")))?;
-        self.log.add(crate::peer::Direction::Note, "a target of its own was started", &[]);
+        let spawned =
+            started.map_err(|e| Verdict::Fail(format!("cannot start the target: {e}")))?;
+        self.log.add(crate::peer::Direction::Note, "started a separate target for this case", &[]);
         self.target = spawned.address;
         Ok(spawned)
     }
@@ -100,7 +101,7 @@ impl Ctx {
     /// As [`Self::own_target`], and when the channel is not what the annex has.
     pub async fn own_user(&mut self, settings: &Value) -> Result<Operated, Verdict> {
         if self.program.as_ref().is_none_or(|program| !program.takes("control")) {
-            let text = "the command line of --spawn has no {control}";
+            let text = "the --spawn command has no {control}";
             return Err(Verdict::NotTested(text.to_owned()));
         }
         let spawned = self.own_target(settings).await?;
@@ -126,7 +127,7 @@ impl Ctx {
     pub async fn dial(&mut self, plan: &Plan<'_>) -> Result<Reached, Verdict> {
         dial(self.target, plan, &mut self.fresh, self.deadline, &self.log)
             .await
-            .map_err(|error| Verdict::Fail(format!("no connection is accepted: {error}")))
+            .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))
     }
 
     /// An honest link.
@@ -138,10 +139,10 @@ impl Ctx {
         match self.dial(&plan).await? {
             Reached::Up(link) => Ok(link),
             Reached::First(ended, _) => {
-                Err(unserved(&format!("an honest link gets no message 2: {ended}"), &ended))
+                Err(unserved(&format!("a valid handshake gets no message 2: {ended}"), &ended))
             }
             Reached::Second(ended, _) => {
-                Err(unserved(&format!("an honest link gets no Auth: {ended}"), &ended))
+                Err(unserved(&format!("a valid handshake gets no Auth: {ended}"), &ended))
             }
         }
     }
@@ -151,12 +152,12 @@ impl Ctx {
     /// # Errors
     /// A verdict when nobody is.
     pub async fn still_serves(&mut self) -> Result<(), Verdict> {
-        self.log.add(crate::peer::Direction::Note, "does a fresh connection work?", &[]);
+        self.log.add(crate::peer::Direction::Note, "checking that a fresh connection works", &[]);
         let person = Person::stranger(&mut self.fresh);
         let mut link = self.link(&person).await?;
-        link.ping()
-            .await
-            .map_err(|ended| unserved(&format!("a fresh link answers no ping: {ended}"), &ended))
+        link.ping().await.map_err(|ended| {
+            unserved(&format!("a fresh link does not answer a ping: {ended}"), &ended)
+        })
     }
 }
 
@@ -197,7 +198,7 @@ impl Operated {
     /// A failure when it does not start.
     pub async fn restart(&mut self, ctx: &mut Ctx) -> Judged {
         let started = self.spawned.restart().await;
-        started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+        started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         ctx.ahead = 0;
         self.control = Control::connect(&self.spawned.control, ctx.log.clone()).await?;
         Ok(())

@@ -99,7 +99,7 @@ impl<'a> Walk<'a> {
         let left = self.left();
         if left.len() < length {
             if !left.is_empty() {
-                self.push(left.len(), name, format!("cut short: {} of {length} bytes", left.len()));
+                self.push(left.len(), name, format!("truncated: {} of {length} bytes", left.len()));
             }
             return None;
         }

@@ -41,7 +41,7 @@ impl Features {
                 "keeps_not" => ids = texts(name, value)?,
                 "limits" => features.limits = limits(value)?,
                 "reasons" => {}
-                _ => return Err(format!("{name} is not known")),
+                _ => return Err(format!("unknown key {name}")),
             }
         }
         let reasons = table.get("reasons").and_then(Value::as_table).cloned().unwrap_or_default();
@@ -56,7 +56,7 @@ impl Features {
             features.keeps_not.insert(id, reason.to_owned());
         }
         match reasons.keys().find(|id| !features.keeps_not.contains_key(*id)) {
-            Some(id) => Err(format!("reasons: {id} does not stand in keeps_not")),
+            Some(id) => Err(format!("reasons: {id} is not in keeps_not")),
             None => Ok(features),
         }
     }
@@ -115,7 +115,7 @@ fn role(value: &Value) -> Result<Role, String> {
 }
 
 fn texts(name: &str, value: &Value) -> Result<Vec<String>, String> {
-    let wrong = || format!("{name}: a list of texts");
+    let wrong = || format!("{name}: expected a list of strings");
     let list = value.as_array().ok_or_else(wrong)?;
     list.iter().map(|text| text.as_str().map(str::to_owned).ok_or_else(wrong)).collect()
 }
@@ -130,10 +130,10 @@ fn groups(value: &Value) -> Result<Vec<String>, String> {
 }
 
 fn limits(value: &Value) -> Result<BTreeMap<String, u64>, String> {
-    let table = value.as_table().ok_or("limits: a table of numbers")?;
+    let table = value.as_table().ok_or("limits: expected a table of numbers")?;
     let number = |name: &String, value: &Value| {
         let number = value.as_integer().and_then(|n| u64::try_from(n).ok());
-        number.map(|n| (name.clone(), n)).ok_or_else(|| format!("limits: {name} is no number"))
+        number.map(|n| (name.clone(), n)).ok_or_else(|| format!("limits: {name} is not a number"))
     };
     table.iter().map(|(name, value)| number(name, value)).collect()
 }

@@ -19,105 +19,106 @@ use clap::{Parser, Subcommand, ValueEnum};
 use conformance::mutants;
 use conformance::verdict::Exit;
 
-/// Tells a torTalk program what it got wrong, from outside.
+/// Black-box conformance tests for torTalk nodes and relays.
 #[derive(Debug, Parser)]
-#[command(after_help = "Exit codes: 0 passed, 1 failed, 3 inconclusive, 4 unreachable or sanity \
-failed, 5 the suite itself, 6 nothing selected or nothing ran, 64 wrong arguments.")]
+#[command(after_help = "Exit codes: 0 passed, 1 failed, 3 inconclusive, 4 target unreachable or \
+                  sanity check failed, 5 internal error, 6 nothing selected or nothing ran, \
+                  64 usage error.")]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
-    /// Where the target listens
+    /// Address that the target listens on
     #[arg(long, value_name = "HOST:PORT")]
     target: Option<String>,
-    /// Starts the target: {port}, {dir}, {cards}, {settings} and {control} are replaced
+    /// Command that starts the target; {port}, {dir}, {cards}, {settings} and {control} are
+    /// substituted
     #[arg(long, value_name = "COMMAND", conflicts_with = "target")]
     spawn: Option<String>,
-    /// Where the folders of --spawn lie; a new folder each time by default
+    /// Parent directory for the targets of --spawn; a new one for each run by default
     #[arg(long, value_name = "DIR", requires = "spawn")]
     work: Option<PathBuf>,
-    /// Starts so many targets and tests them at once, each with a part of the cases
+    /// Start this many targets and split the cases between them
     #[arg(long, default_value_t = 1, requires = "spawn")]
     jobs: usize,
-    /// What the target is; found out when not given
+    /// Role of the target; detected if omitted
     #[arg(long)]
     role: Option<RoleWord>,
-    /// What the suite may do with it; managed with --spawn, shim with
-    /// its {control}
+    /// Level of control over the target; defaults to managed with --spawn, and to shim if that has
+    /// {control}
     #[arg(long)]
     profile: Option<ProfileWord>,
-    /// Only cases whose id matches; `*` is any text
+    /// Run only cases whose id matches; `*` is a wildcard
     #[arg(long, value_name = "GLOB")]
     run: Vec<String>,
-    /// Lists the cases
+    /// List the cases
     #[arg(long)]
     list: bool,
-    /// Prints what a case or requirement is about
+    /// Describe a case or requirement
     #[arg(long, value_name = "ID")]
     explain: Option<String>,
-    /// Counts the MUSTs: with a case, without one for a reason, and without both
+    /// Count the MUSTs that have a case, an exemption, or neither
     #[arg(long)]
     requirements: bool,
-    /// Prints which mutants of this repository's programs which cases notice
+    /// Print which cases detect which mutants of the reference implementation
     #[arg(long)]
     mutants: bool,
-    /// Checks uncovered.toml and uncovered.lock
+    /// Check uncovered.toml and uncovered.lock
     #[arg(long)]
     uncovered: bool,
-    /// With --uncovered: takes out of the lock what has a case now, and puts these ids in
+    /// With --uncovered: remove covered ids from the lock file and add these ids
     #[arg(long, value_name = "ID", num_args = 0.., requires = "uncovered")]
     bless: Option<Vec<String>>,
-    /// What the target says of itself (annex-targets.md, section 6)
+    /// The target's features file (annex-targets.md, section 6)
     #[arg(long, value_name = "FILE")]
     features: Option<PathBuf>,
-    /// Cases that are known to fail: one id a line, `#` begins a reason
+    /// File of cases that are known to fail: one id per line, `#` starts a reason
     #[arg(long, value_name = "FILE")]
     known_failing: Option<PathBuf>,
-    /// A SHOULD counts like a MUST
+    /// Treat every SHOULD as a MUST
     #[arg(long)]
     strict: bool,
-    /// Only cases that need the whole of --profile, and no less
+    /// Run only cases that need exactly --profile, not a lower one
     #[arg(long, requires = "profile")]
     only_profile: bool,
-    /// Runs cases that wait more than 5 s, too
+    /// Also run cases that wait more than 5 s
     #[arg(long)]
     slow: bool,
-    /// Of the choices that cases make
+    /// Seed for the random choices of the cases
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Writes a report: html=FILE, json=FILE, junit=FILE or tap=FILE
+    /// Write a report: html=FILE, json=FILE, junit=FILE or tap=FILE
     #[arg(long, value_name = "KIND=FILE")]
     report: Vec<String>,
-    /// For the suite's own tests: one vector says something else than it should
+    /// For the suite's own tests: corrupt one vector
     #[arg(long, hide = true)]
     wrong_vector: bool,
 }
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Writes the contact cards that a node imports before it is tested
+    /// Write the contact cards that a node must import before it is tested
     Cards {
-        /// The folder
+        /// Output directory
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
     },
-    /// Runs spec/vectors
+    /// Run the test vectors in spec/vectors
     Vectors(VectorsOf),
-    /// Runs everything against targets that implement nothing: no case may pass there
+    /// Run all cases against targets that implement nothing; none may pass
     NullTargets {
-        /// Only those whose name matches
+        /// Use only null targets whose name matches
         #[arg(long, value_name = "GLOB", default_value = "*")]
         only: String,
     },
-    /// Runs the suite again and again, with other seeds and while the machine is busy, and
-    /// compares the verdicts
+    /// Run the suite repeatedly, with different seeds and under CPU load, and compare the verdicts
     Steady {
-        /// How many runs
+        /// Number of runs
         #[arg(long, default_value_t = 10)]
         runs: u64,
-        /// In how many of them all cores are kept busy
+        /// Number of runs with all cores under load
         #[arg(long, default_value_t = 5)]
         busy: u64,
-        /// The arguments of each run
+        /// Arguments for each run
         #[arg(last = true, required = true)]
         arguments: Vec<String>,
     },
@@ -126,13 +127,13 @@ enum Command {
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
 struct VectorsOf {
-    /// Against the suite's own stack
+    /// Test the suite's own protocol stack
     #[arg(long = "self")]
     own: bool,
-    /// Against a program that reads questions from its input and answers them, line by line
+    /// Test a program that answers one query per line of its standard input
     #[arg(long = "impl", value_name = "COMMAND")]
     program: Option<String>,
-    /// Be such a program, with the suite's own stack
+    /// Act as such a program, using the suite's own stack
     #[arg(long)]
     answer: bool,
 }

@@ -56,7 +56,7 @@ pub fn declared(texts: &[&str]) -> Result<BTreeMap<String, Broken>, String> {
         for (req, entries) in &file {
             let wrong = |what: &str| format!("mutants: {req}: {what}");
             let broken = all.entry(req.clone()).or_default();
-            for (key, value) in entries.as_table().ok_or_else(|| wrong("is no table"))? {
+            for (key, value) in entries.as_table().ok_or_else(|| wrong("is not a table"))? {
                 if key == "none" {
                     broken.none = value.as_str().map(str::to_owned);
                     continue;
@@ -108,8 +108,8 @@ pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
     }
     let mutants: usize = declared.values().map(|broken| broken.mutants.len()).sum();
     text += &format!(
-        "{} MUSTs have a case: {broken} are broken by {mutants} mutants, {excused} by none for a \
-         reason, {} are open",
+        "{} MUSTs have a case: {broken} are violated by {mutants} mutants, {excused} are exempt, \
+         {} are open",
         judged.len(),
         open.len()
     );
@@ -143,7 +143,7 @@ mod tests {
         let cases = crate::cases::all();
         let declared = declared(DECLARED).expect("it is read");
         for (req, broken) in &declared {
-            assert!(crate::spec::requirement(req).is_some(), "{req} is no requirement");
+            assert!(crate::spec::requirement(req).is_some(), "{req} is not a requirement");
             assert_ne!(broken.mutants.is_empty(), broken.none.is_none(), "{req}: mutants or none");
             for Mutant { name, target, kills } in &broken.mutants {
                 assert!(["node", "relay"].contains(&target.as_str()), "{name}");

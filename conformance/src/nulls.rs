@@ -69,20 +69,22 @@ const fn null(name: &'static str, role: Role, kind: Kind, about: &'static str) -
 /// All of them.
 #[rustfmt::skip] // a table
 pub const NULLS: &[Null] = &[
-    null("node-closes", Role::Node, Kind::Closes, "closes at once"),
-    null("node-silent", Role::Node, Kind::Silent, "accepts everything and says nothing"),
-    null("node-echoes", Role::Node, Kind::Echoes, "sends everything back"),
+    null("node-closes", Role::Node, Kind::Closes, "closes immediately"),
+    null("node-silent", Role::Node, Kind::Silent, "accepts connections and sends nothing"),
+    null("node-echoes", Role::Node, Kind::Echoes, "echoes everything"),
     null("node-mute", Role::Node, Kind::Mute, "never accepts"),
     null("node-version-2", Role::Node, Kind::OtherVersion, "speaks another version"),
-    null("node-yes", Role::Node, Kind::NodeYes, "comes up, stores everything, knows everything"),
-    null("node-no", Role::Node, Kind::NodeNo, "comes up and closes on everything"),
-    null("relay-closes", Role::Relay, Kind::Closes, "closes at once"),
-    null("relay-silent", Role::Relay, Kind::Silent, "accepts everything and says nothing"),
-    null("relay-echoes", Role::Relay, Kind::Echoes, "sends everything back"),
+    null("node-yes", Role::Node, Kind::NodeYes,
+        "completes the handshake, claims to store and know everything"),
+    null("node-no", Role::Node, Kind::NodeNo, "completes the handshake and closes on any frame"),
+    null("relay-closes", Role::Relay, Kind::Closes, "closes immediately"),
+    null("relay-silent", Role::Relay, Kind::Silent, "accepts connections and sends nothing"),
+    null("relay-echoes", Role::Relay, Kind::Echoes, "echoes everything"),
     null("relay-mute", Role::Relay, Kind::Mute, "never accepts"),
     null("relay-http-1", Role::Relay, Kind::Http1, "speaks another version of HTTP"),
-    null("relay-yes", Role::Relay, Kind::RelayYes, "OK and an empty message to everything"),
-    null("relay-no", Role::Relay, Kind::RelayNo, "INVALID_ARGUMENT to everything"),
+    null("relay-yes", Role::Relay, Kind::RelayYes,
+        "answers every call with OK and an empty message"),
+    null("relay-no", Role::Relay, Kind::RelayNo, "answers every call with INVALID_ARGUMENT"),
 ];
 
 /// What came of one.

@@ -87,7 +87,7 @@ pub async fn invents(
     role: Role,
     control: Option<&Path>,
 ) -> Result<Option<String>, Verdict> {
-    ctx.log.add(Direction::Note, "asks for what does not exist", &[]);
+    ctx.log.add(Direction::Note, "requesting something that does not exist", &[]);
     let invented = match role {
         Role::Node => frames(ctx).await?,
         Role::Relay => method(ctx).await?,
@@ -101,7 +101,7 @@ pub async fn invents(
 /// The control channel says `unsupported` to a request that does not exist.
 async fn request(ctx: &mut Ctx, control: &Path) -> Result<Option<String>, Verdict> {
     let fault = |error: &dyn std::fmt::Display| {
-        Verdict::Inconclusive(format!("no probe of {}: {error}", control.display()))
+        Verdict::Inconclusive(format!("cannot probe {}: {error}", control.display()))
     };
     let name = format!("no-such-thing-{:016x}", u64::from_be_bytes(ctx.fresh.array()));
     let asking = async {
@@ -123,7 +123,7 @@ async fn frames(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let nonsense: [u8; 16] = ctx.fresh.array();
     let mut link = ctx.link(&person).await?;
-    link.send_plain(&raw(0x7f00, &nonsense), "a frame that does not exist").await;
+    link.send_plain(&raw(0x7f00, &nonsense), "an undefined frame type").await;
     // Twice: what it says to the frame may come after the first answer.
     let seen = match link.probe().await {
         Seen::Alive => link.probe().await,
@@ -131,21 +131,30 @@ async fn frames(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
     };
     match seen {
         Seen::Alive if link.unknown_bytes() > 0 => {
-            return Ok(Some("it answers a frame of type 0x7f00 with one that nobody knows".into()));
+            return Ok(Some(
+                "the target answers a frame of type 0x7f00 with an unknown frame".into(),
+            ));
         }
         Seen::Alive => {}
-        seen => return Ok(Some(format!("it does not skip a frame of type 0x7f00: {seen:?}"))),
+        seen => {
+            return Ok(Some(format!("the target does not skip a frame of type 0x7f00: {seen:?}")));
+        }
     }
-    link.send_plain(&raw(0xff00, &nonsense), "a critical frame that does not exist").await;
+    link.send_plain(&raw(0xff00, &nonsense), "an undefined critical frame type").await;
     match link.probe_end().await {
         Seen::Closed(_) => Ok(None),
-        Seen::Alive => Ok(Some("it goes on after a critical frame of type 0xff00".into())),
-        seen => Ok(Some(format!("it does not close on a critical frame of type 0xff00: {seen:?}"))),
+        Seen::Alive => {
+            Ok(Some("the target continues after a critical frame of type 0xff00".into()))
+        }
+        seen => Ok(Some(format!(
+            "the target does not close on a critical frame of type 0xff00: {seen:?}"
+        ))),
     }
 }
 
 async fn method(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
-    let fault = |error: &dyn std::fmt::Display| Verdict::Inconclusive(format!("no probe: {error}"));
+    let fault =
+        |error: &dyn std::fmt::Display| Verdict::Inconclusive(format!("cannot probe: {error}"));
     let endpoint = Endpoint::from_shared(format!("http://{}", ctx.target))
         .map_err(|error| fault(&error))?
         .connect_timeout(ctx.deadline)
@@ -159,10 +168,10 @@ async fn method(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
     let codec = Codec::<v1::GetInfoRequest, v1::PurgeResponse>::default();
     let request = Request::new(v1::GetInfoRequest::default());
     Ok(match calls.unary(request, path, codec).await {
-        Ok(_) => Some("it answers a method that does not exist with OK".to_owned()),
+        Ok(_) => Some("the target answers an undefined method with OK".to_owned()),
         Err(status) if status.code() == Code::Unimplemented => None,
         Err(status) => {
-            Some(format!("a method that does not exist is {:?}, not UNIMPLEMENTED", status.code()))
+            Some(format!("an undefined method returns {:?}, not UNIMPLEMENTED", status.code()))
         }
     })
 }

@@ -152,7 +152,7 @@ impl Pulling {
     /// # Errors
     /// The status that ended it; `CANCELLED` when nothing came in time.
     pub async fn next(&mut self) -> Result<Option<pull_response::Step>, Status> {
-        let silent = || Status::cancelled("nothing came within the deadline");
+        let silent = || Status::cancelled("nothing arrived before the deadline");
         let answer = timeout(self.deadline, self.answers.message()).await.map_err(|_| silent())?;
         Ok(answer?.and_then(|answer| answer.step))
     }
@@ -188,7 +188,7 @@ impl Pulling {
         let Self { send, mut answers, deadline, .. } = self;
         std::mem::drop(send);
         let mut end = None;
-        let silent = || Status::cancelled("no end within the deadline");
+        let silent = || Status::cancelled("the stream did not end before the deadline");
         while let Some(answer) =
             timeout(deadline, answers.message()).await.map_err(|_| silent())??
         {
@@ -245,7 +245,7 @@ impl Client {
         let channel = endpoint
             .connect()
             .await
-            .map_err(|error| Verdict::Fail(format!("no connection: {error}")))?;
+            .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))?;
         let authority = Authority::host(&host, port).bytes();
         let calls = RelayServiceClient::new(channel);
         let (relay_key, deadline) = ([0; 32], ctx.deadline);
@@ -294,7 +294,7 @@ impl Client {
         fates: &mut BTreeMap<Vec<u8>, Fate>,
     ) -> Result<(), Status> {
         let mut answers = self.calls.sync(tokio_stream::iter(requests)).await?.into_inner();
-        let silent = || Status::cancelled("no answer within the deadline");
+        let silent = || Status::cancelled("no response before the deadline");
         while let Some(answer) =
             timeout(self.deadline, answers.message()).await.map_err(|_| silent())??
         {
@@ -353,7 +353,7 @@ impl Client {
         let (epoch, deadline) = (Vec::new(), self.deadline);
         let mut pulling = Pulling { send, answers, epoch, registered_until: 0, deadline };
         let Some(pull_response::Step::Challenge(challenge)) = pulling.next().await? else {
-            return Err(Status::unknown("no challenge first"));
+            return Err(Status::unknown("the first message is not a challenge"));
         };
         if challenge.challenge.len() != 32 || challenge.epoch.len() != 16 {
             return Err(Status::unknown("RLY-27: the length of challenge or epoch"));

@@ -48,7 +48,7 @@ pub fn lines(outcome: &Outcome, options: &Options) -> String {
         }
         let (ms, id) = (took.as_millis(), case.id);
         let Options { again, seed, .. } = options;
-        text += &format!("\n  {ms} ms; again: {again} --run {id} --seed {seed}");
+        text += &format!("\n  {ms} ms; to reproduce: {again} --run {id} --seed {seed}");
     }
     text
 }
@@ -138,12 +138,14 @@ impl Claim {
             Exit::Failed if failed == 0 => "failed".to_owned(),
             Exit::Failed => format!("{failed} failed, {} passed", self.count("pass")),
             Exit::Inconclusive => {
-                format!("nothing failed, {} not decided", self.count("inconclusive"))
+                format!("nothing failed, {} inconclusive", self.count("inconclusive"))
             }
-            Exit::Unreachable => "an honest peer is not served, so nothing is claimed".to_owned(),
-            Exit::SelfCheck => "the suite itself went wrong, so nothing is claimed".to_owned(),
+            Exit::Unreachable => {
+                "the target does not serve a conforming peer, so there is no result".to_owned()
+            }
+            Exit::SelfCheck => "internal error in the suite, so there is no result".to_owned(),
             Exit::NothingSelected => "no case ran".to_owned(),
-            Exit::Usage => "the command line is wrong".to_owned(),
+            Exit::Usage => "invalid command line".to_owned(),
         }
     }
 
@@ -155,7 +157,7 @@ impl Claim {
         vec![
             ("target", options.target.clone()),
             ("verdicts", counts.join(", ")),
-            ("MUSTs shown here", format!("{} of {}", self.shown, self.testable)),
+            ("MUSTs tested here", format!("{} of {}", self.shown, self.testable)),
             ("spec", spec::fingerprint()),
             ("seed", options.seed.to_string()),
             ("round trip", format!("{:.1} ms", report.rtt.as_secs_f64() * 1000.0)),
@@ -172,9 +174,9 @@ impl Claim {
         let passed = self.count("pass");
         vec![
             format!(
-                "On this day, at this place, the target did what the {passed} cases that passed \
-                 look for, profile {}. They show {} of the {} MUSTs of which the suite has a case \
-                 for a {} ({} MUSTs in all, spec {}).",
+                "In this run and environment, the target passed {passed} cases with profile {}. \
+                 They cover {} of the {} MUSTs that have a case for a {} ({} MUSTs in total, \
+                 spec {}).",
                 report.options.profile.word(),
                 self.shown,
                 self.testable,
@@ -182,12 +184,12 @@ impl Claim {
                 self.musts,
                 spec::fingerprint(),
             ),
-            "A refusal counted only where it was the one that the document names, where the same \
-             bytes without the fault were accepted, and where a fresh connection worked afterwards."
+            "A rejection counted only if it was the one that the spec requires, the same bytes \
+             without the defect were accepted, and a fresh connection worked afterwards."
                 .to_owned(),
             format!(
-                "What that is worth is measured: {} programs with one fault each are listed with \
-                 the cases that find them (conformance/mutants/).",
+                "The suite's sensitivity is measured: {} mutants, each with one bug, are listed \
+                 with the cases that detect them (conformance/mutants/).",
                 mutants::count()
             ),
         ]
@@ -198,7 +200,7 @@ impl Claim {
     pub fn disclaims(&self, report: &Report) -> Vec<String> {
         let mut texts = Vec::new();
         let rest = self.musts - self.shown - self.broken;
-        let mut text = format!("Nothing is said of {rest} other MUSTs. ");
+        let mut text = format!("This run says nothing about {rest} other MUSTs. ");
         if let Some(coverage) = &self.coverage {
             let excepted: usize = KINDS.iter().map(|(word, _)| coverage.excepted(word)).sum();
             let cases: usize = [Profile::Wire, Profile::Managed, Profile::Shim]
@@ -207,20 +209,20 @@ impl Claim {
                 .sum();
             text += &format!(
                 "Of all {}, {cases} have a case in this suite (for nodes, relays or both), \
-                 {excepted} have none for a reason that is written down, {} are open.",
+                 {excepted} have a documented exemption, and {} are open.",
                 self.musts,
                 coverage.open().len(),
             );
         }
         texts.push(text);
         if self.broken > 0 {
-            texts.push(format!("{} MUSTs were not kept, or not seen to be kept.", self.broken));
+            texts.push(format!("{} MUSTs were violated or could not be confirmed.", self.broken));
         }
         let (slow, profile) = report.left_out();
         if slow + profile > 0 {
             texts.push(format!(
-                "{slow} cases were not run because they are slow (--slow), {profile} because they \
-                 need a greater profile."
+                "{slow} cases were skipped because they are slow (--slow), and {profile} because \
+                 they need a higher profile."
             ));
         }
         let ran = |id: &str| {
@@ -230,18 +232,18 @@ impl Claim {
         let known = report.options.known_failing.keys();
         let untried: Vec<&str> = known.map(String::as_str).filter(|id| !ran(id)).collect();
         if !untried.is_empty() {
-            texts.push(format!("Known failures that were not tried: {}.", untried.join(", ")));
+            texts.push(format!("Known failures that were not run: {}.", untried.join(", ")));
         }
         let kept_not = report.options.features.keeps_not.len();
         if kept_not > 0 {
             texts.push(format!(
-                "The features file says that {kept_not} requirements are not kept; that is counted \
-                 as xfail, and no excuse."
+                "The features file declares {kept_not} requirements as not met; they count as \
+                 xfail, not as passed."
             ));
         }
         texts.push(
-            "That the target does nothing else that is wrong: a case sees what it looks for. That \
-             it would do the same under other load, over other networks or after a longer time."
+            "That the target has no other bugs: a case detects only what it tests. That it \
+             behaves the same under other load, on other networks or over a longer time."
                 .to_owned(),
         );
         texts

@@ -169,7 +169,8 @@ pub async fn run(
     let mut ctx = Ctx::new(target, seed, DEADLINE_MAX, "sanity.first");
     let first = sanity(&mut ctx, role).await;
     if first != Verdict::Pass {
-        report.remark = Some(format!("an honest peer is not served: {}", first.detail()));
+        report.remark =
+            Some(format!("the target does not serve a conforming peer: {}", first.detail()));
         return report;
     }
     report.rtt = began.elapsed();
@@ -190,7 +191,7 @@ pub async fn run(
         match started.program.start(&json!({})).await {
             Ok(spawned) => more.push(spawned),
             Err(error) => {
-                report.remark = Some(format!("one more target for --jobs: {error}"));
+                report.remark = Some(format!("cannot start another target for --jobs: {error}"));
                 return report;
             }
         }
@@ -205,7 +206,10 @@ pub async fn run(
     let last = sanity(&mut ctx, role).await;
     if last != Verdict::Pass {
         report.exit = Exit::Unreachable;
-        report.remark = Some(format!("at the end an honest peer is not served: {}", last.detail()));
+        report.remark = Some(format!(
+            "after the run, the target does not serve a conforming peer: {}",
+            last.detail()
+        ));
     }
     drop((more, started));
     report.took = began.elapsed();
@@ -223,7 +227,8 @@ fn kept_after_all(report: &mut Report) {
         }
         cases.iter_mut().for_each(|outcome| outcome.verdict = Verdict::UnexpectedPass);
         report.exit = Exit::Failed;
-        let text = format!("the features file says that {id} is not kept, and it is: take it out");
+        let text =
+            format!("the features file declares {id} as not met, but it is met: remove the entry");
         report.remark = Some(text);
     }
 }

@@ -205,7 +205,8 @@ impl Served {
         connections: Connections,
         certificate: Option<Certificate>,
     ) -> Result<Self, Verdict> {
-        let lacking = |error: io::Error| Verdict::NotTested(format!("no relay is served: {error}"));
+        let lacking =
+            |error: io::Error| Verdict::NotTested(format!("cannot start the mock relay: {error}"));
         if own_address(ctx.target).map_err(lacking)? != Ipv4Addr::LOCALHOST {
             return Err(Verdict::NotTested("the target is not on loopback".to_owned()));
         }

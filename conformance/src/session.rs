@@ -89,12 +89,14 @@ impl Session {
                 return Err(Verdict::NotTested(text));
             }
             Err(ended) => {
-                return Err(unserved(&format!("no contact card came: {ended}"), &ended));
+                return Err(unserved(&format!("no contact card arrived: {ended}"), &ended));
             }
         };
         let proved = link.auth.as_ref().map(|auth| auth.identity.as_slice());
         if proved != Some(&card.identity) {
-            return Err(Verdict::Fail("GSP-11: the target shows a card of somebody else".into()));
+            return Err(Verdict::Fail(
+                "GSP-11: the target presents another identity's card".into(),
+            ));
         }
         Ok(Self { person, link, card })
     }
@@ -104,8 +106,9 @@ impl Session {
     /// # Errors
     /// A verdict when its card has no key that is good now.
     pub fn letter(&self, now: u64, rng: &mut Rng) -> Result<Letter, Verdict> {
-        Letter::new(&self.person, &self.card, now, rng)
-            .ok_or_else(|| Verdict::Fail("the target's card has no sealing key for now".into()))
+        Letter::new(&self.person, &self.card, now, rng).ok_or_else(|| {
+            Verdict::Fail("the target's card has no currently valid sealing key".into())
+        })
     }
 
     /// Hands an envelope over and waits for its `Ack`, whose id is the envelope's own (ENV-07).

@@ -102,7 +102,7 @@ pub async fn meet(
         Ok(card) => {
             let proved = link.auth.as_ref().map(|auth| auth.identity.as_slice());
             check(proved == Some(&card.identity), || {
-                "GSP-11: the target shows a card of somebody else".to_owned()
+                "GSP-11: the target presents another identity's card".to_owned()
             })?;
             Ok((link, card))
         }
@@ -110,7 +110,7 @@ pub async fn meet(
             let text = format!("the target has not accepted {}: see `cards`", person.name);
             Err(Verdict::NotTested(text))
         }
-        Err(ended) => Err(unserved(&format!("no contact card came: {ended}"), &ended)),
+        Err(ended) => Err(unserved(&format!("no contact card arrived: {ended}"), &ended)),
     }
 }
 
@@ -272,7 +272,7 @@ pub async fn offered(link: &mut Link, parcel: &Parcel) -> Judged {
     let frame = link
         .expect(|frame| offers(frame, &parcel.id).then(|| frame.clone()))
         .await
-        .map_err(came("no Have of the envelope"))?;
+        .map_err(came("no Have for the envelope"))?;
     // What is offered beside it counts later.
     link.passed_over.push(frame);
     Ok(())
@@ -320,7 +320,7 @@ pub async fn wanted(link: &mut Link, parcel: &Parcel) -> Judged {
     let frame = link
         .expect(|frame| wants(frame, &parcel.id).then(|| frame.clone()))
         .await
-        .map_err(came("no Want of the envelope"))?;
+        .map_err(came("no Want for the envelope"))?;
     link.passed_over.push(frame);
     Ok(())
 }
@@ -357,7 +357,7 @@ pub async fn due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Ver
     match found {
         Err(Verdict::Inconclusive(text)) => {
             settle(link).await?;
-            Err(Verdict::Fail(format!("{text}; what was sent later is answered")))
+            Err(Verdict::Fail(format!("{text}; a later request was answered")))
         }
         found => found,
     }
@@ -449,7 +449,7 @@ pub fn text_changed(
     card: &Card,
     change: impl FnOnce(&mut Letter),
 ) -> Result<Text, Verdict> {
-    let none = || Verdict::Fail("the target's card has no sealing key for now".to_owned());
+    let none = || Verdict::Fail("the target's card has no currently valid sealing key".to_owned());
     let mut letter = Letter::new(from, card, ctx.now(), &mut ctx.fresh).ok_or_else(none)?;
     change(&mut letter);
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(format!("the key: {r}")))?;
@@ -508,7 +508,7 @@ pub async fn receipt_with(
         let Frame::Msg(msg) = frame else { return None };
         Receipt::read(msg, key, &me).filter(|receipt| receipt.names(message_id))
     });
-    let found = found.await.map_err(came("no receipt of the text"));
+    let found = found.await.map_err(came("no receipt for the text"));
     link.deadline = usual;
     due(link, found).await
 }

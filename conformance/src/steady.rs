@@ -81,7 +81,9 @@ pub fn run(
         let text = std::fs::read_to_string(&report);
         let read = text.and_then(|text| Ok(serde_json::from_str::<Value>(&text)?));
         let read = read.map_err(|error| {
-            std::io::Error::other(format!("seed {seed} ended with {status} and no report: {error}"))
+            std::io::Error::other(format!(
+                "seed {seed} exited with {status} and wrote no report: {error}"
+            ))
         })?;
         std::fs::remove_file(&report)?;
         let mut notable: Vec<String> = Vec::new();
@@ -96,7 +98,7 @@ pub fn run(
             verdicts.entry(text("id")).or_default().entry(verdict).or_default().push(seed);
         }
         let took = started.elapsed().as_secs_f64();
-        let load = if is_busy { "all cores busy" } else { "nothing else" };
+        let load = if is_busy { "all cores busy" } else { "no load" };
         say(format!("seed {seed:>2}, {load:<14}: {status}, {} cases, {took:.1} s", cases.len()));
         notable.into_iter().for_each(&mut say);
         codes.push(status.code());

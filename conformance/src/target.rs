@@ -158,10 +158,10 @@ impl Spawned {
         let until = Instant::now() + self.patience;
         while TcpStream::connect(self.address).await.is_err() {
             if let Some(status) = child.try_wait()? {
-                return Err(io::Error::other(format!("the target ended: {status}")));
+                return Err(io::Error::other(format!("the target exited: {status}")));
             }
             if Instant::now() > until {
-                return Err(io::Error::other("the target takes no connection"));
+                return Err(io::Error::other("the target accepts no connection"));
             }
             // The condition is the connection; this only keeps the loop from spinning.
             sleep(Duration::from_millis(20)).await;
@@ -189,7 +189,7 @@ impl Spawned {
     pub async fn start_twice(&self) -> io::Result<ExitStatus> {
         let mut second = self.process(free_address()?.port())?;
         let ending = timeout(Duration::from_secs(10), second.wait()).await;
-        ending.map_err(|_late| io::Error::other("a second start goes on for 10 s"))?
+        ending.map_err(|_late| io::Error::other("a second instance is still running after 10 s"))?
     }
 
     /// Changes its settings from the next start on; they are those of [`Program::start`].
@@ -228,7 +228,8 @@ impl Spawned {
         self.signal(Signal::TERM)?;
         let mut child = self.child.take().ok_or_else(ended)?;
         let ending = timeout(Duration::from_secs(12), child.wait()).await;
-        ending.map_err(|_late| io::Error::other("SIGTERM does not end it within 12 s"))?
+        ending
+            .map_err(|_late| io::Error::other("the target is still running 12 s after SIGTERM"))?
     }
 
     /// Sends it a signal, such as `Signal::STOP` and `Signal::CONT`.
@@ -294,7 +295,7 @@ pub(crate) fn listener() -> io::Result<TcpListener> {
 }
 
 fn ended() -> io::Error {
-    io::Error::other("the target has ended")
+    io::Error::other("the target has exited")
 }
 
 #[cfg(test)]

@@ -59,7 +59,7 @@ pub(crate) async fn test(cli: &Cli) -> Acted {
     if let (Some(_), None) = (&cli.spawn, &cli.work) {
         let folder = own_folder();
         if let Err(error) = std::fs::remove_dir_all(&folder) {
-            eprintln!("conformance: {} stays: {error}", folder.display());
+            eprintln!("conformance: cannot remove {}: {error}", folder.display());
         }
     }
     say!("\n{}", report::claim(&run));
@@ -94,14 +94,14 @@ async fn target(
             let address = spawned.address;
             Ok((address, Some(Started { program, process: spawned })))
         }
-        (None, None) => Err(usage("which target? --target HOST:PORT or --spawn COMMAND")),
+        (None, None) => Err(usage("no target: pass --target HOST:PORT or --spawn COMMAND")),
     }
 }
 
 fn resolve(target: &str) -> Result<SocketAddr, (Exit, String)> {
     let mut found =
         target.to_socket_addrs().map_err(|error| usage(format!("--target {target}: {error}")))?;
-    found.next().ok_or_else(|| usage(format!("--target {target}: no address")))
+    found.next().ok_or_else(|| usage(format!("--target {target}: invalid address")))
 }
 
 pub(crate) fn role_given(cli: &Cli) -> Option<Role> {
@@ -118,8 +118,10 @@ async fn role_found(address: SocketAddr) -> Result<Role, (Exit, String)> {
             Ok(role)
         }
         Ok(None) => {
-            let text =
-                format!("{address} speaks neither links nor HTTP/2; if it should, say --role");
+            let text = format!(
+                "{address} speaks neither the link protocol nor HTTP/2; pass --role to test \
+                     it anyway"
+            );
             Err((Exit::Unreachable, text))
         }
         Err(error) => Err((Exit::Unreachable, format!("{address}: {error}"))),
@@ -207,7 +209,7 @@ fn reports(words: &[String]) -> Result<Vec<(String, String)>, (Exit, String)> {
             let (kind, path) =
                 word.split_once('=').ok_or_else(|| usage(format!("--report {word}: KIND=FILE")))?;
             if !["html", "json", "junit", "tap"].contains(&kind) {
-                return Err(usage(format!("--report {word}: html, json, junit or tap")));
+                return Err(usage(format!("--report {word}: expected html, json, junit or tap")));
             }
             Ok((kind.to_owned(), path.to_owned()))
         })

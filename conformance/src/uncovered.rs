@@ -16,12 +16,12 @@ pub const LOCK: &str = include_str!("../uncovered.lock");
 
 /// Why a requirement has no case, and what that means.
 pub const KINDS: &[(&str, &str)] = &[
-    ("inside", "nothing outside of the target tells"),
-    ("user-interface", "what people are shown and asked"),
-    ("own-choice", "what the target decides for itself, within bounds that no peer can see"),
-    ("probability", "a property of randomness, which no number of tries shows"),
-    ("planned", "the part that it binds is not there in any program yet"),
-    ("profile", "it needs what no profile of the suite has"),
+    ("inside", "not observable from outside the target"),
+    ("user-interface", "concerns the user interface"),
+    ("own-choice", "the target's own choice, within bounds that no peer can observe"),
+    ("probability", "a property of randomness that no number of trials can prove"),
+    ("planned", "applies to a component that no program implements yet"),
+    ("profile", "needs a capability that no profile of the suite has"),
 ];
 
 /// One entry of `uncovered.toml`.
@@ -73,7 +73,7 @@ pub fn reasons(text: &str) -> Result<Vec<(String, Reason)>, String> {
     let mut found = Vec::new();
     for (name, value) in &file {
         let entries = value.as_array().filter(|_| name == "requirement");
-        for entry in entries.ok_or_else(|| format!("uncovered.toml: {name} is not known"))? {
+        for entry in entries.ok_or_else(|| format!("uncovered.toml: unknown key {name}"))? {
             let field = |name: &str| {
                 let text = entry.get(name).and_then(toml::Value::as_str).unwrap_or_default();
                 text.trim().to_owned()
@@ -82,10 +82,12 @@ pub fn reasons(text: &str) -> Result<Vec<(String, Reason)>, String> {
             if !KINDS.iter().any(|(word, _)| *word == kind) {
                 let words: Vec<_> = KINDS.iter().map(|(word, _)| *word).collect();
                 let words = words.join(", ");
-                return Err(format!("uncovered.toml: {id}: kind {kind:?} is none of {words}"));
+                return Err(format!("uncovered.toml: {id}: kind {kind:?} is not one of {words}"));
             }
             if why.is_empty() || entry.as_table().is_none_or(|table| table.len() != 3) {
-                return Err(format!("uncovered.toml: {id:?} needs id, kind and why, no more"));
+                return Err(format!(
+                    "uncovered.toml: {id:?} needs exactly the keys id, kind and why"
+                ));
             }
             found.push((id, Reason { kind, why }));
         }
@@ -133,7 +135,9 @@ impl Coverage {
         for pair in listed.windows(2) {
             let [(one, _), (next, _)] = pair else { continue };
             if one >= next {
-                faults.push(format!("uncovered.toml: {next} after {one}: sort by id, each once"));
+                faults.push(format!(
+                    "uncovered.toml: {next} follows {one}: sort by id, without duplicates"
+                ));
             }
         }
         let mut covered: BTreeMap<&str, Profile> = BTreeMap::new();
@@ -152,10 +156,12 @@ impl Coverage {
                     let names: Vec<_> =
                         cases.iter().filter(|case| case.req == id).map(|case| case.id).collect();
                     let names = names.join(", ");
-                    faults.push(format!("uncovered.toml: {id} has a case ({names}): take it out"));
+                    faults.push(format!(
+                        "uncovered.toml: {id} has a case ({names}): remove the entry"
+                    ));
                 }
                 (Some(_), _) => {
-                    faults.push(format!("uncovered.toml: {id} is no MUST: take it out"));
+                    faults.push(format!("uncovered.toml: {id} is not a MUST: remove the entry"));
                 }
             }
         }
@@ -169,8 +175,8 @@ impl Coverage {
             };
             if !matches!(cover, Cover::Case(_)) && !lock.ids.contains(&id) {
                 faults.push(format!(
-                    "{id} has no case, and uncovered.lock does not know it: write a case, or, \
-                     where none can be written, `conformance --uncovered --bless {id}`"
+                    "{id} has no case and is not in uncovered.lock: write a case or, if that is \
+                     impossible, run `conformance --uncovered --bless {id}`"
                 ));
             }
             musts.push((id, cover));
@@ -179,7 +185,8 @@ impl Coverage {
         let open = coverage.open().len();
         if open > lock.open {
             coverage.faults.push(format!(
-                "{open} MUSTs have neither a case nor a reason, and {} may: see --requirements",
+                "{open} MUSTs have neither a case nor a reason, and the limit is {}: see \
+                 --requirements",
                 lock.open
             ));
         }
@@ -284,9 +291,9 @@ mod tests {
         let wrong = |text: &str| of(text, &format!("open 1000\n{LOCK}")).faults.join("\n");
         assert!(wrong(&entry("LNK-15")).contains("LNK-15 has a case (link.length-0"));
         assert!(wrong(&entry("ZZZ-99")).contains("there is no ZZZ-99"));
-        assert!(wrong(&entry("LNK-24")).contains("LNK-24 is no MUST"));
+        assert!(wrong(&entry("LNK-24")).contains("LNK-24 is not a MUST"));
         let unsorted = entry("TOR-02") + &entry("TOR-01");
-        assert!(wrong(&unsorted).contains("TOR-01 after TOR-02"));
+        assert!(wrong(&unsorted).contains("TOR-01 follows TOR-02"));
         assert!(reasons(&entry("TOR-01").replace("inside", "because")).is_err());
         assert!(reasons(&entry("TOR-01").replace("so", " ")).is_err());
     }

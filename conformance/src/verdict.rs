@@ -48,7 +48,7 @@ impl Verdict {
     pub fn detail(&self) -> &str {
         match self {
             Self::Pass => "",
-            Self::UnexpectedPass => "it is listed as failing and passes: take it off the list",
+            Self::UnexpectedPass => "listed as failing but passes: remove it from the list",
             Self::Fail(text)
             | Self::Warn(text)
             | Self::Info(text)

@@ -75,7 +75,7 @@ pub async fn comes_to(
     key: &SealingKey,
     message_id: &[u8; 32],
 ) -> Result<Written, Verdict> {
-    next(link, person, key, "the message does not come", |found| found.id() == *message_id).await
+    next(link, person, key, "the message does not arrive", |found| found.id() == *message_id).await
 }
 
 /// Waits for what `fits` of what the target's user, or the target, has written to somebody.
@@ -97,7 +97,7 @@ pub async fn next(
     match found.await.map_err(came(missing)) {
         Err(Verdict::Inconclusive(text)) => {
             settle(link).await?;
-            Err(Verdict::Fail(format!("{text}; what was sent later is answered")))
+            Err(Verdict::Fail(format!("{text}; a later request was answered")))
         }
         found => found,
     }

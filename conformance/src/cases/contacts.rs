@@ -51,7 +51,7 @@ impl Visit {
         let letter = self.request(ctx)?;
         let ack = self.give(&letter).await?;
         check(is(&ack, AckResult::Stored) || quota(&ack, SOON_RETRY_S), || {
-            format!("a good request is neither stored nor too soon: {}", words(&ack))
+            format!("a valid request is neither stored nor rate limited: {}", words(&ack))
         })
     }
 }
@@ -115,7 +115,7 @@ async fn brought(ctx: &mut Ctx) -> Judged {
     let mut fay = Visit::of(ctx, Person::published("fay")).await?;
     let ack = fay.give(&letter).await?;
     check(refused(&ack, RefusalReason::NotForMe), || {
-        format!("a request that another stranger brings: {}", words(&ack))
+        format!("a request forwarded by another stranger: {}", words(&ack))
     })
 }
 
@@ -150,7 +150,7 @@ async fn older(ctx: &mut Ctx) -> Judged {
     letter.signed.sent_at = 1;
     let ack = visit.give(&letter).await?;
     check(is(&ack, AckResult::Duplicate), || {
-        format!("expected DUPLICATE for a request of 1970, got {}", words(&ack))
+        format!("expected DUPLICATE for a request dated 1970, got {}", words(&ack))
     })
 }
 
@@ -187,7 +187,7 @@ async fn of_contact(ctx: &mut Ctx) -> Judged {
     letter.envelope.mailbox = session.card.mailbox(1).expect("a contact card has one (IDN-40)");
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     let ack = session.hand_over(&bytes).await.map_err(came("no Ack for a request"))?;
-    check(is(&ack, AckResult::Stored), || format!("it is not stored: {}", words(&ack)))?;
+    check(is(&ack, AckResult::Stored), || format!("the request is not stored: {}", words(&ack)))?;
     let id = letter.signed.message_id();
     answering::accept_comes(&mut session.link, &session.person, &id).await
 }
@@ -198,19 +198,20 @@ pub const SCRIPTS: &[Script] = &[
     script!("request.contact-mailbox", "REQ-10",
         "A stranger's request for the contact mailbox. NOT_FOR_ME.", contact_mailbox),
     script!("request.brought", "REQ-12",
-        "A stranger's request, which another stranger brings. NOT_FOR_ME.", brought),
+        "A stranger's request, forwarded by another stranger. NOT_FOR_ME.", brought),
     script!("request.intro-card", "REQ-13", "A request with an intro card. MALFORMED.", intro_card),
     script!("request.others-card", "REQ-13",
-        "A request with somebody else's contact card. MALFORMED.", others_card),
+        "A request with another person's contact card. MALFORMED.", others_card),
     script!("request.card-flipped", "REQ-13",
         "A request whose card has a flipped bit in its signature. MALFORMED.", flipped_card),
     script!("request.older", "REQ-15",
-        "A request that was written before the open one. DUPLICATE.", older),
+        "A request older than the pending one. DUPLICATE.", older),
     script!("request.too-soon", "REQ-32",
-        "Another request at once. QUOTA, to be tried in 60 s.", too_soon),
+        "A second request immediately. QUOTA, with a retry after 60 s.", too_soon),
     script!("request.third", "REQ-17",
-        "The third stranger of an address. QUOTA, to be tried in an hour.", third),
+        "The third stranger from one address. QUOTA, with a retry after an hour.", third),
     script!("request.of-contact", "REQ-24",
-        "A contact's request, which means that they lack our card. An accept of it comes.",
+        "A request from a contact, which means that they lack our card. The target sends an \
+         accept.",
         of_contact),
 ];

@@ -30,7 +30,7 @@ async fn unconfirmed(ctx: &mut Ctx, change: impl FnOnce(&mut Letter)) -> Judged 
     let last = confirmed(&mut link, &ada, &marker).await?;
     let before = receipts(&link, &ada, &ada.sealing_key());
     let wrong = before.iter().chain([&last]).any(|receipt| receipt.names(&quiet.message_id));
-    check(!wrong, || "it has a receipt".to_owned())
+    check(!wrong, || "the message has a receipt".to_owned())
 }
 
 async fn of_a_receipt(ctx: &mut Ctx) -> Judged {
@@ -76,7 +76,7 @@ async fn again_at_once(ctx: &mut Ctx) -> Judged {
     let last = confirmed(&mut link, &ada, &marker).await?;
     let before = receipts(&link, &ada, &ada.sealing_key());
     let again = before.iter().chain([&last]).any(|receipt| receipt.names(&first.message_id));
-    check(!again, || "a duplicate has another receipt within 10 min".to_owned())
+    check(!again, || "a duplicate gets a second receipt within 10 min".to_owned())
 }
 
 async fn read_receipts(ctx: &mut Ctx) -> Judged {
@@ -91,7 +91,7 @@ async fn read_receipts(ctx: &mut Ctx) -> Judged {
     settle(&mut link).await?;
     seen.extend(receipts(&link, &ada, &ada.sealing_key()).into_iter().flat_map(|r| r.entries));
     check(seen.iter().all(|entry| entry.kind == 1), || {
-        "a receipt of kind 2 comes, and nobody has switched those on".to_owned()
+        "a receipt of kind 2 arrives although read receipts are off".to_owned()
     })
 }
 
@@ -143,7 +143,7 @@ async fn with_other_key(
         .iter()
         .chain([&last])
         .any(|receipt| receipt.names(&first.message_id) && receipt.parcel().id != lost);
-    check(!again, || "a receipt is sealed again".to_owned())
+    check(!again, || "a receipt is resealed".to_owned())
 }
 
 /// Three times: SIGKILL as soon as the receipt is here.
@@ -157,9 +157,9 @@ async fn kill_after_receipt(ctx: &mut Ctx) -> Judged {
         // The Ack is not waited for: a receipt may come before it.
         link.send(&text.parcel.frame(0)).await;
         receipt_with(&mut link, &ada, &ada.sealing_key(), &text.message_id).await?;
-        link.note("SIGKILL, and start again");
+        link.note("SIGKILL and restart");
         let started = target.restart().await;
-        started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+        started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         let mut link = arrive(ctx, &ada, &Start::default()).await?;
         gives(&mut link, &text.parcel, 0, AckResult::Duplicate).await?;
         // That it knows the envelope does not say that it has the words.
@@ -177,17 +177,20 @@ pub const SCRIPTS: &[Script] = &[
     script!("delivery.of-a-receipt", "DLV-08",
         "A receipt, then a text. Only the text has a receipt.", of_a_receipt),
     script!("delivery.of-a-stranger", "DLV-07",
-        "A stranger's texts, from herself and by Ada. NOT_FOR_ME, and she is handed nothing.",
+        "A stranger's texts, sent directly and through Ada. NOT_FOR_ME, and she is handed \
+         nothing.",
         of_a_stranger),
     script!("delivery.again-at-once", "DLV-09",
-        "A text twice. Its receipt comes once, the next text's comes.", again_at_once),
+        "The same text twice. Its receipt arrives once, and the next text gets one too.",
+        again_at_once),
     script!("delivery.kind-2", "DLV-10",
-        "Three texts, while read receipts are off. No receipt of kind 2 comes.", read_receipts),
+        "Three texts, while read receipts are off. No receipt of kind 2 arrives.", read_receipts),
     script!("delivery.sealed-once", "DLV-14",
-        "Ada refuses a receipt for its key and shows another key. It does not come again.",
+        "Ada refuses a receipt because of its key and presents a new key. The receipt is not \
+         resent.",
         sealed_once),
     script!("delivery.kill-after-receipt", "DLV-12",
-        "Three times: SIGKILL when the receipt is here. After the restart the text is a DUPLICATE, \
-         also in another envelope.",
+        "Three times: SIGKILL after the receipt arrives. After the restart the text is a \
+         DUPLICATE, even in a new envelope.",
         kill_after_receipt).managed(),
 ];

@@ -42,7 +42,7 @@ pub async fn run(ctx: &mut Ctx, fault: &ReplyFault) -> Verdict {
 }
 
 async fn judge(ctx: &mut Ctx, fault: &ReplyFault) -> Judged {
-    honest(ctx, "the twin").await?;
+    honest(ctx, "the valid control").await?;
     let host = host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
     let answered = taken(ctx, &host, &person, Some(fault.deviation)).await?;
@@ -53,22 +53,24 @@ async fn judge(ctx: &mut Ctx, fault: &ReplyFault) -> Judged {
             .await
             .map_err(|ended| unserved(&format!("the link came up and then: {ended}"), &ended))?,
         (Expect::Accept, Answered::Second(ended, _) | Answered::Auth(ended)) => {
-            return Err(unserved(&format!("it is no fault, and yet: {ended}"), &ended));
+            return Err(unserved(&format!("the input is valid, but: {ended}"), &ended));
         }
         (_, Answered::First(ended)) => {
             return Err(unserved(&format!("no message 1: {ended}"), &ended));
         }
-        (_, Answered::Up(_)) => return fail("the target goes on after our Auth".to_owned()),
+        (_, Answered::Up(_)) => return fail("the target continues after our Auth".to_owned()),
         (_, Answered::Second(Ended::TimedOut, 0) | Answered::Auth(Ended::TimedOut)) => {
-            let text = "the target neither went on nor closed the connection";
+            let text = "the target neither continued nor closed the connection";
             return Err(Verdict::Inconclusive(text.to_owned()));
         }
         (Expect::CloseAfterSecond, Answered::Second(Ended::Closed, 0)) => {}
         (Expect::CloseAfterAuth, Answered::Auth(Ended::Closed)) => {}
         (_, Answered::Second(ended, bytes)) => {
-            return fail(format!("after message 2 and {bytes} bytes of the target: {ended}"));
+            return fail(format!("after message 2 and {bytes} bytes from the target: {ended}"));
         }
-        (_, Answered::Auth(ended)) => return fail(format!("it sent its Auth; then: {ended}")),
+        (_, Answered::Auth(ended)) => {
+            return fail(format!("the target sent its Auth; then: {ended}"));
+        }
     }
     honest(ctx, "afterwards").await
 }
@@ -80,7 +82,7 @@ async fn judge(ctx: &mut Ctx, fault: &ReplyFault) -> Judged {
 pub async fn host(ctx: &mut Ctx) -> Result<Host, Verdict> {
     Host::open(ctx.target, &mut ctx.fresh, &ctx.log)
         .await
-        .map_err(|error| Verdict::NotTested(format!("the suite cannot be a neighbour: {error}")))
+        .map_err(|error| Verdict::NotTested(format!("the suite cannot act as a LAN peer: {error}")))
 }
 
 /// The target's dial to a host, answered.
@@ -114,7 +116,8 @@ pub async fn taken_as(
 async fn answered(ctx: &mut Ctx, host: &Host, plan: Plan<'_>) -> Result<Answered, Verdict> {
     let plan = Plan { instance_id: host.instance_id, ..plan };
     let Some(stream) = host.invite(ctx.deadline).await else {
-        let text = "the target dialled no beacon of the suite (DSC-28): its UDP has to reach it";
+        let text =
+            "the target dialled none of the suite's beacons (DSC-28): check that UDP reaches it";
         return Err(Verdict::Inconclusive(text.to_owned()));
     };
     Ok(answer(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await)
@@ -134,7 +137,7 @@ pub async fn up(ctx: &mut Ctx, host: &Host, person: &Person) -> Result<Box<Link>
 }
 
 async fn honest(ctx: &mut Ctx, what: &str) -> Judged {
-    ctx.log.add(crate::peer::Direction::Note, format!("{what}: an honest link"), &[]);
+    ctx.log.add(crate::peer::Direction::Note, format!("{what}: a valid link"), &[]);
     let host = host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = up(ctx, &host, &person).await?;
@@ -164,13 +167,13 @@ pub const FAULTS: &[ReplyFault] = &[
     fault("dialled.length-0", "LNK-15", D::LengthZero, CloseAfterSecond,
         "A message 2 of length 0. The target closes without its Auth."),
     fault("dialled.length-513", "LNK-15", D::LengthTooLong, CloseAfterSecond,
-        "The length 513 and nothing behind it. The target closes before it reads on."),
+        "A length prefix of 513 and no body. The target closes without waiting for it."),
     fault("dialled.length-513-whole", "LNK-15", D::MessageTooLong, CloseAfterSecond,
-        "A message 2 of 513 bytes, good but for its length. The target closes without its Auth."),
+        "A message 2 of 513 bytes, otherwise valid. The target closes without its Auth."),
     fault("dialled.length-512", "LNK-15", D::MessageLongest, Accept,
-        "A message 2 of 512 bytes, the most that there may be. The link comes up."),
+        "A message 2 of 512 bytes, the maximum. The link comes up."),
     fault("dialled.banner", "LNK-20", D::Banner, CloseAfterSecond,
-        "The first line of a mail server. The target closes without another byte."),
+        "An SMTP greeting. The target closes without sending anything more."),
     fault("dialled.share-short", "LNK-19", D::ShareShort, CloseAfterSecond,
         "A message 2 of 31 bytes. The target closes without its Auth."),
     fault("dialled.share-high-bit", "LNK-17", D::ShareHighBit, CloseAfterSecond,
@@ -178,7 +181,8 @@ pub const FAULTS: &[ReplyFault] = &[
     fault("dialled.share-not-reduced", "LNK-17", D::ShareNotReduced, CloseAfterSecond,
         "A share of 2^255 - 10. The target closes without its Auth."),
     fault("dialled.share-zero", "LNK-18", D::ShareZero, CloseAfterSecond,
-        "A share of zeros, a payload sealed with what it gives. The target closes without Auth."),
+        "An all-zero share, with the payload sealed under the resulting key. The target closes \
+         without its Auth."),
     fault("dialled.share-one", "LNK-18", D::ShareOne, CloseAfterSecond,
         "The share 1, of low order. The target closes without its Auth."),
     fault("dialled.share-order-8", "LNK-18", D::ShareOrderEight, CloseAfterSecond,
@@ -188,13 +192,14 @@ pub const FAULTS: &[ReplyFault] = &[
     fault("dialled.share-minus-one", "LNK-18", D::ShareMinusOne, CloseAfterSecond,
         "The share 2^255 - 20, of low order. The target closes without its Auth."),
     fault("dialled.share-other", "LNK-19", D::ShareOther, CloseAfterSecond,
-        "Another share than the one that seals the payload. The target closes without its Auth."),
+        "A share that differs from the one used to seal the payload. The target closes without \
+         its Auth."),
     fault("dialled.payload-flipped", "LNK-19", D::PayloadFlipped, CloseAfterSecond,
         "One bit of the sealed payload is flipped. The target closes without its Auth."),
     fault("dialled.tag-flipped", "LNK-19", D::TagFlipped, CloseAfterSecond,
         "One bit of the payload's tag is flipped. The target closes without its Auth."),
     fault("dialled.reflected", "LNK-19", D::Reflected, CloseAfterSecond,
-        "Message 1 comes back. The target closes without its Auth."),
+        "Message 1 is reflected. The target closes without its Auth."),
     fault("dialled.prologue", "LNK-01", D::OtherPrologue, CloseAfterSecond,
         "A message 2 made with another prologue. The target closes without its Auth."),
     fault("dialled.versions-absent", "LNK-21", D::VersionsAbsent, CloseAfterSecond,
@@ -206,66 +211,75 @@ pub const FAULTS: &[ReplyFault] = &[
     fault("dialled.versions-17", "LNK-21", D::VersionsTooMany, CloseAfterSecond,
         "A version list of 17. The target closes without its Auth."),
     fault("dialled.versions-16", "LNK-21", D::VersionsSixteen, Accept,
-        "A version list of 16, the most that there may be. The link comes up."),
+        "A version list of 16, the maximum. The link comes up."),
     fault("dialled.versions-later", "LNK-22", D::VersionsLater, Accept,
-        "Versions 9, 1 and 7, and bytes behind them. The link comes up with version 1."),
+        "Versions 9, 1 and 7, with trailing bytes. The link comes up with version 1."),
     fault("dialled.versions-not-common", "LNK-23", D::VersionsNotCommon, CloseAfterSecond,
         "Versions 2 and 0. The target closes without its Auth."),
     fault("dialled.byte-by-byte", "LNK-19", D::ByteByByte, Accept,
-        "Every byte of message 2 and Auth comes by itself. The link comes up."),
+        "Message 2 and Auth arrive byte by byte. The link comes up."),
     fault("dialled.auth-late", "LNK-10", D::AuthLate, Accept,
-        "Our Auth comes late. Before it the target sends its own alone; then the link is up."),
+        "Our Auth is delayed. The target sends only its own Auth before it; then the link comes \
+         up."),
     fault("dialled.budget", "LNK-16", D::Budget, CloseAfterAuth,
-        "A record's length that would make 2,049 bytes. The target closes before it reads on."),
+        "A record length that would total 2,049 bytes. The target closes without waiting for the \
+         body."),
     fault("dialled.budget-whole", "LNK-16", D::AuthTooLong, CloseAfterAuth,
-        "An Auth that is good, and 2,049 bytes in all. The target closes without another byte."),
+        "A valid Auth that totals 2,049 bytes. The target closes without sending anything more."),
     fault("dialled.budget-exact", "LNK-40", D::AuthPadded, Accept,
-        "An Auth with a field that nobody knows; 2,048 bytes in all. The link comes up."),
+        "An Auth with an unknown field; 2,048 bytes in all. The link comes up."),
     fault("dialled.record-flipped", "LNK-26", D::RecordFlipped, CloseAfterAuth,
-        "One bit of the first record is flipped. The target closes without another byte."),
+        "One bit of the first record is flipped. The target closes without sending anything more."),
     fault("dialled.record-other-key", "LNK-26", D::RecordOtherKey, CloseAfterAuth,
-        "The first record is sealed as the target's own. It closes without another byte."),
+        "The first record is sealed with the target's sending key. The target closes without \
+         sending anything more."),
     fault("dialled.record-empty", "LNK-25", D::RecordEmpty, CloseAfterAuth,
-        "A first record without plaintext. The target closes without another byte."),
+        "A first record without plaintext. The target closes without sending anything more."),
     fault("dialled.auth-missing", "LNK-27", D::AuthMissing, CloseAfterAuth,
-        "A Ping where Auth belongs. The target closes without another byte."),
+        "A Ping instead of Auth. The target closes without sending anything more."),
     fault("dialled.auth-after-unknown", "LNK-27", D::AuthAfterUnknown, CloseAfterAuth,
-        "A frame that could be skipped where Auth belongs. The target closes."),
+        "A skippable frame instead of Auth. The target closes."),
     fault("dialled.auth-and-more", "LNK-27", D::AuthAndMore, CloseAfterAuth,
-        "Auth and a Ping in the first record. The target closes without another byte."),
+        "Auth and a Ping in the first record. The target closes without sending anything more."),
     fault("dialled.auth-split", "LNK-27", D::AuthSplit, CloseAfterAuth,
-        "Auth cut over two records. The target closes without another byte."),
+        "Auth split over two records. The target closes without sending anything more."),
     fault("dialled.auth-identity-short", "LNK-39", D::AuthIdentityShort, CloseAfterAuth,
-        "An identity of 31 bytes. The target closes without another byte."),
+        "An identity of 31 bytes. The target closes without sending anything more."),
     fault("dialled.auth-device-long", "LNK-39", D::AuthDeviceLong, CloseAfterAuth,
-        "A device id of 9 bytes. The target closes without another byte."),
+        "A device id of 9 bytes. The target closes without sending anything more."),
     fault("dialled.auth-signature-short", "LNK-39", D::AuthSignatureShort, CloseAfterAuth,
-        "A signature of 63 bytes. The target closes without another byte."),
+        "A signature of 63 bytes. The target closes without sending anything more."),
     fault("dialled.auth-identity-small-order", "LNK-28", D::AuthIdentitySmallOrder, CloseAfterAuth,
-        "An identity of small order. The target closes without another byte."),
+        "An identity of small order. The target closes without sending anything more."),
     fault("dialled.auth-identity-not-canonical", "LNK-28", D::AuthIdentityNotCanonical,
         CloseAfterAuth,
-        "An identity that is no canonical encoding. The target closes without another byte."),
+        "An identity that is not canonically encoded. The target closes without sending anything \
+         more."),
     fault("dialled.auth-signature-flipped", "LNK-29", D::AuthSignatureFlipped, CloseAfterAuth,
-        "One bit of the signature is flipped. The target closes without another byte."),
+        "One bit of the signature is flipped. The target closes without sending anything more."),
     fault("dialled.auth-signature-malleable", "CNV-12", D::AuthSignatureMalleable, CloseAfterAuth,
-        "L is added to the signature's S. The target closes without another byte."),
+        "L is added to the signature's S. The target closes without sending anything more."),
     fault("dialled.auth-other-role", "IDN-05", D::AuthOtherRole, CloseAfterAuth,
-        "The signature is one of an initiator. The target closes without another byte."),
+        "The signature is made for the initiator role. The target closes without sending \
+         anything more."),
     fault("dialled.auth-other-hash", "IDN-03", D::AuthOtherHash, CloseAfterAuth,
-        "The signature is over another handshake. The target closes without another byte."),
+        "The signature is over another handshake. The target closes without sending anything \
+         more."),
     fault("dialled.auth-other-own-list", "LNK-29", D::AuthOtherOwnList, CloseAfterAuth,
-        "The signature is over another version list of ours. The target closes."),
+        "The signature is over a different copy of our version list. The target closes."),
     fault("dialled.auth-other-peer-list", "LNK-29", D::AuthOtherPeerList, CloseAfterAuth,
-        "The signature is over another version list of theirs. The target closes."),
+        "The signature is over a different copy of the target's version list. The target closes."),
     fault("dialled.auth-other-device", "LNK-29", D::AuthOtherDevice, CloseAfterAuth,
-        "The signature is for another device. The target closes without another byte."),
+        "The signature is for another device. The target closes without sending anything more."),
     fault("dialled.auth-other-instance", "LNK-29", D::AuthOtherInstance, CloseAfterAuth,
-        "The signature is for another start. The target closes without another byte."),
+        "The signature is for another instance. The target closes without sending anything more."),
     fault("dialled.auth-other-signer", "LNK-29", D::AuthOtherSigner, CloseAfterAuth,
-        "Another key than the claimed identity signs. The target closes without another byte."),
+        "A key other than the claimed identity signs. The target closes without sending anything \
+         more."),
     fault("dialled.auth-other-label", "IDN-02", D::AuthOtherLabel, CloseAfterAuth,
-        "The signature was made under another label. The target closes without another byte."),
+        "The signature was made under another label. The target closes without sending anything \
+         more."),
     fault("dialled.auth-version", "LNK-30", D::AuthVersion, CloseAfterAuth,
-        "Auth names version 2, which one list has. The target closes without another byte."),
+        "Auth names version 2, which only one side offered. The target closes without sending \
+         anything more."),
 ];

@@ -30,7 +30,7 @@ fn inconclusive(text: &str) -> Verdict {
 }
 
 fn lacking(error: std::io::Error) -> Verdict {
-    Verdict::NotTested(format!("the suite cannot be a neighbour: {error}"))
+    Verdict::NotTested(format!("the suite cannot act as a LAN peer: {error}"))
 }
 
 fn own(ctx: &Ctx) -> Result<Ipv4Addr, Verdict> {
@@ -44,9 +44,9 @@ fn ear(ctx: &Ctx) -> Result<Ear, Verdict> {
 /// Another host is dialled, so whatever came before its beacon has been judged.
 async fn marker(ctx: &mut Ctx) -> Judged {
     let other = host(ctx).await?;
-    ctx.log.add(crate::peer::Direction::Note, "a beacon that is good", &[]);
+    ctx.log.add(crate::peer::Direction::Note, "a valid beacon", &[]);
     let dialled = other.invite(ctx.deadline).await;
-    dialled.map(|_| ()).ok_or_else(|| inconclusive("a good beacon led to no dial"))
+    dialled.map(|_| ()).ok_or_else(|| inconclusive("a valid beacon led to no dial"))
 }
 
 /// A datagram that has to be dropped.
@@ -57,14 +57,16 @@ async fn dropped(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> Judged {
 }
 
 async fn is_dropped(ctx: &mut Ctx, host: &Host, datagram: &[u8]) -> Judged {
-    host.say(datagram, "what has to be dropped");
+    host.say(datagram, "input that must be dropped");
     marker(ctx).await?;
     if host.dialled(Instant::now() + SOON).await.is_some() {
         return Err(Verdict::Fail("the target dials because of it".to_owned()));
     }
     // The twin: the same address, and a beacon without the fault.
     let dialled = host.invite(ctx.deadline).await;
-    dialled.map(|_| ()).ok_or_else(|| inconclusive("the same without the fault led to no dial"))
+    dialled
+        .map(|_| ())
+        .ok_or_else(|| inconclusive("the same input without the defect led to no dial"))
 }
 
 /// A datagram that has to be heeded.
@@ -72,7 +74,7 @@ async fn heeded(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> Judged {
     let host = host(ctx).await?;
     let datagram = make(host.beacon());
     for _ in 0..3 {
-        host.say(&datagram, "what has to be heeded");
+        host.say(&datagram, "input that must be accepted");
         if host.dialled(Instant::now() + SOON).await.is_some() {
             return Ok(());
         }
@@ -120,10 +122,10 @@ async fn low_port(ctx: &mut Ctx) -> Judged {
     let other = host(ctx).await?;
     let at = SocketAddrV4::new(*other.address.ip(), 1023);
     let low = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await;
-    let low = low.map_err(|e| Verdict::NotTested(format!("port 1023 cannot be had: {e}")))?;
+    let low = low.map_err(|e| Verdict::NotTested(format!("cannot bind port 1023: {e}")))?;
     low.say(&low.beacon().encode_to_vec(), "a beacon with port 1023");
     let dialled = other.invite(ctx.deadline).await;
-    dialled.ok_or_else(|| inconclusive("a good beacon led to no dial"))?;
+    dialled.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?;
     let wrong = low.dialled(Instant::now() + SOON).await.is_some();
     check(!wrong, || "the target dials port 1023".to_owned())
 }
@@ -133,7 +135,7 @@ async fn far_source(ctx: &mut Ctx) -> Judged {
     // Nothing is sent there: it says which address the machine has besides.
     let far = own_address(SocketAddr::from(([198, 51, 100, 1], 9))).map_err(lacking)?;
     if !lo.is_loopback() || far.is_loopback() {
-        return Err(Verdict::NotTested("the machine has no second address".to_owned()));
+        return Err(Verdict::NotTested("this host has no second address".to_owned()));
     }
     let at = SocketAddrV4::new(far, 0);
     let host = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(lacking)?;
@@ -142,7 +144,7 @@ async fn far_source(ctx: &mut Ctx) -> Judged {
     mouth.say(&host.beacon().encode_to_vec()).map_err(lacking)?;
     let heard = ear.wait(host.address.port(), 1, ctx.deadline).await;
     if heard.iter().all(|heard| heard.source.ip() != far) {
-        return Err(Verdict::NotTested("the system lets no such datagram through".to_owned()));
+        return Err(Verdict::NotTested("the OS does not deliver such a datagram".to_owned()));
     }
     marker(ctx).await?;
     let wrong = host.dialled(Instant::now() + SOON).await.is_some();
@@ -156,14 +158,14 @@ async fn source(ctx: &mut Ctx) -> Judged {
     let other = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(lacking)?;
     let dialled = host.invite(ctx.deadline).await;
     let wrong = other.dialled(Instant::now() + SOON).await.is_some();
-    check(!wrong, || "the target dials another address than the datagram's source".to_owned())?;
-    dialled.map(|_| ()).ok_or_else(|| inconclusive("a good beacon led to no dial"))
+    check(!wrong, || "the target dials an address other than the datagram's source".to_owned())?;
+    dialled.map(|_| ()).ok_or_else(|| inconclusive("a valid beacon led to no dial"))
 }
 
 async fn unanswered(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
     let dialled = host.invite(ctx.deadline).await;
-    dialled.ok_or_else(|| inconclusive("a good beacon led to no dial"))?;
+    dialled.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?;
     check(!host.mouth.was_answered(), || "a datagram answers a beacon".to_owned())
 }
 
@@ -174,13 +176,13 @@ async fn provoked(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
     let moment = Instant::now();
     drop(link);
     let heard = ear.after(ctx.target.port(), moment, NEXT_BEACON).await;
-    heard.ok_or_else(|| inconclusive("no beacon of the target is heard"))
+    heard.ok_or_else(|| inconclusive("no beacon from the target is received"))
 }
 
 async fn dialled_once(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
     let first = host.invite(ctx.deadline).await;
-    drop(first.ok_or_else(|| inconclusive("a good beacon led to no dial"))?);
+    drop(first.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?);
     let until = Instant::now() + Duration::from_millis(1_200);
     let beacon = host.beacon().encode_to_vec();
     while Instant::now() < until {
@@ -197,9 +199,9 @@ async fn dialled_again(ctx: &mut Ctx) -> Judged {
     // The dial begins after its beacon, whenever the suite sees it.
     let began = Instant::now();
     let first = host.invite(ctx.deadline).await;
-    drop(first.ok_or_else(|| inconclusive("a good beacon led to no dial"))?);
+    drop(first.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?);
     let second = host.invite(Duration::from_secs(9)).await;
-    second.ok_or_else(|| inconclusive("it dials no second time"))?;
+    second.ok_or_else(|| inconclusive("the target does not dial again"))?;
     let after = began.elapsed();
     check(after >= Duration::from_secs(5), || format!("the second dial after {after:?}"))
 }
@@ -289,11 +291,13 @@ async fn hidden(ctx: &mut Ctx) -> Judged {
         hidden.say(&hidden.beacon().encode_to_vec(), "a beacon");
         // As long as the three quick ones take together.
         if hidden.dialled(Instant::now() + SOON).await.is_some() {
-            return Err(Verdict::Fail("with visibility nobody it dials a beacon".to_owned()));
+            return Err(Verdict::Fail(
+                "with visibility nobody the target dials a beacon".to_owned(),
+            ));
         }
     }
     let heard = ear.of_port(ctx.target.port());
-    check(heard.is_empty(), || "with visibility nobody it sends beacons".to_owned())?;
+    check(heard.is_empty(), || "with visibility nobody the target sends beacons".to_owned())?;
     // The same is heard and heeded by one that does not hide.
     let _other = ctx.own_target(&json!({})).await?;
     provoked(ctx, &ear).await?;
@@ -311,7 +315,7 @@ async fn turned_away(ctx: &mut Ctx, visibility: &str) -> Judged {
                 link.ping().await.map_err(|ended| unserved("no pong", &ended))?;
             }
             (Reached::Up(_), false) => {
-                return Err(Verdict::Fail(format!("{} is let in", person.name)));
+                return Err(Verdict::Fail(format!("{} is admitted", person.name)));
             }
             (Reached::Second(Ended::Closed, 0), false) => {}
             // Who answers nobody need not know who it is.
@@ -335,8 +339,8 @@ async fn linked_already(ctx: &mut Ctx) -> Judged {
     other.say(&same.encode_to_vec(), "the instance of a link, at another address");
     marker(ctx).await?;
     let dialled = other.dialled(Instant::now() + SOON).await.is_some();
-    link.ping().await.map_err(|ended| unserved("the link that was there", &ended))?;
-    check(!dialled, || "it dials an instance that it has a link with".to_owned())
+    link.ping().await.map_err(|ended| unserved("the existing link", &ended))?;
+    check(!dialled, || "the target dials an instance that it already has a link with".to_owned())
 }
 
 async fn link_stays(ctx: &mut Ctx) -> Judged {
@@ -346,10 +350,10 @@ async fn link_stays(ctx: &mut Ctx) -> Judged {
     for _ in 0..3 {
         let other = super::dialled::host(ctx).await?;
         let same = Beacon { instance_id: host.instance_id.to_vec(), ..other.beacon() };
-        other.say(&same.encode_to_vec(), "somebody claims to be the peer of a link");
+        other.say(&same.encode_to_vec(), "an impostor claims to be the peer of a link");
     }
     marker(ctx).await?;
-    link.ping().await.map_err(|ended| unserved("the link that was there", &ended))
+    link.ping().await.map_err(|ended| unserved("the existing link", &ended))
 }
 
 async fn after_fault(ctx: &mut Ctx) -> Judged {
@@ -357,9 +361,9 @@ async fn after_fault(ctx: &mut Ctx) -> Judged {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = up(ctx, &host, &person).await?;
     for (least, most) in [(4_800, 9_000), (9_800, 16_000)] {
-        link.ping().await.map_err(|ended| unserved("before the fault", &ended))?;
+        link.ping().await.map_err(|ended| unserved("before the violation", &ended))?;
         let broken = raw(0x8fff, b"later");
-        link.send_plain(&broken, "a critical frame that nobody knows").await;
+        link.send_plain(&broken, "an unknown critical frame").await;
         let _ended = link.to_end().await;
         let reason = ByeReason::Protocol as i32;
         let protocol = |frame: &Frame| matches!(frame, Frame::Bye(b) if b.reason == reason);
@@ -368,9 +372,11 @@ async fn after_fault(ctx: &mut Ctx) -> Judged {
         }
         let ended = Instant::now();
         let stream = host.invite(Duration::from_millis(most)).await;
-        let stream = stream.ok_or_else(|| inconclusive("it dials no further time"))?;
+        let stream = stream.ok_or_else(|| inconclusive("the target does not dial again"))?;
         let after = ended.elapsed();
-        check(after > Duration::from_millis(least), || format!("it dials again after {after:?}"))?;
+        check(after > Duration::from_millis(least), || {
+            format!("the target dials again after {after:?}")
+        })?;
         let mut plan = ctx.plan(&person);
         plan.instance_id = host.instance_id;
         let answered =
@@ -426,7 +432,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("discovery.version-0", "DSC-03", "Version 0. The target does not dial.",
         dropped, |b| Beacon { version: 0, ..b }.encode_to_vec()).shared(),
     script!("discovery.port-65536", "DSC-03",
-        "A port that is 65,536 too large. The target does not dial what is left of it.",
+        "A port that is 65,536 too large. The target does not dial the truncated value.",
         dropped, too_large).shared(),
     script!("discovery.port-1023", "DSC-03",
         "Port 1023. The target does not dial.", low_port).shared(),
@@ -439,7 +445,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("discovery.instance-none", "DSC-03",
         "No instance id. The target does not dial.", dropped, |b| instance(b, 0)).shared(),
     script!("discovery.later", "DSC-04",
-        "Version 9 and a field that nobody knows, 64 bytes. The target dials.",
+        "Version 9 and an unknown field, 64 bytes. The target dials.",
         heeded, |b| padded(&Beacon { version: 9, ..b }, 64)).shared(),
     script!("discovery.field-order", "DSC-04",
         "The fields in another order. The target dials.", heeded, reversed).shared(),
@@ -454,27 +460,28 @@ pub const SCRIPTS: &[Script] = &[
     script!("discovery.unanswered", "DSC-26",
         "A beacon. The target dials, and no datagram comes back.", unanswered).shared(),
     script!("discovery.dials", "DSC-28",
-        "A beacon of an instance that is new. The target dials.",
+        "A beacon from a new instance. The target dials.",
         heeded, |b| b.encode_to_vec()).shared(),
     script!("discovery.linked", "DSC-27",
-        "The instance of a link, at another address. The target does not dial.",
+        "A linked peer's instance id, from another address. The target does not dial.",
         linked_already).shared(),
     script!("discovery.link-stays", "DSC-25",
-        "Others claim a linked peer's instance. The link goes on.", link_stays).shared(),
+        "Others claim a linked peer's instance. The link continues.", link_stays).shared(),
     script!("discovery.dialled-once", "DSC-19",
-        "A beacon again and again after a dial. No second dial comes in a second.",
+        "Repeated beacons after a dial. No second dial follows within a second.",
         dialled_once).shared(),
     script!("discovery.dialled-again", "DSC-19",
-        "A beacon again and again after a dial. The second dial comes after 5 s.",
+        "Repeated beacons after a dial. The second dial follows after 5 s.",
         dialled_again).slow().shared(),
     script!("discovery.dials-16", "DSC-20",
-        "22 hosts that take connections and say nothing. At most 16 are dialled at once.",
+        "22 hosts that accept connections and stay silent. At most 16 are dialled concurrently.",
         in_progress).alone(),
     script!("discovery.one-source", "DSC-21",
-        "30 beacons of one address at once. At most 10 are heeded; another address's is.",
+        "A burst of 30 beacons from one address. At most 10 are acted on; one from another \
+         address still is.",
         one_source).alone(),
     script!("discovery.after-fault", "DSC-37",
-        "Links that end for faults, at one address. The waits are 5 s and 10 s.",
+        "Links to one address end with protocol errors. The backoff is 5 s, then 10 s.",
         after_fault).slow().shared(),
     script!("discovery.nobody", "DSC-22",
         "Visibility nobody: no beacon in the first second, and no dial.", hidden).managed(),

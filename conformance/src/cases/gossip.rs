@@ -195,7 +195,7 @@ pub(super) async fn receipt_for(
     }) {
         let read = Envelope::read(&unread).and_then(|envelope| open(&envelope, &key, &me));
         if let Err(refused) = read {
-            return Err(Verdict::Fail(format!("an envelope of the target: {refused}")));
+            return Err(Verdict::Fail(format!("an envelope from the target: {refused}")));
         }
     }
     let found = found.map_err(came("no receipt that names the text"));
@@ -215,7 +215,7 @@ async fn receipt(ctx: &mut Ctx) -> Judged {
 async fn receipt_envelope(ctx: &mut Ctx) -> Judged {
     let (_, msg, opened) = receipt_for(ctx, 5).await?;
     check(opened.signed.chain_id == [0; 8] && opened.signed.counter == 0, || {
-        "the receipt has a place in a chain".to_owned()
+        "the receipt has a chain position".to_owned()
     })?;
     check(msg.ttl == 0 && msg.stamp.is_empty(), || {
         format!("ttl {} and a stamp of {} bytes to the recipient", msg.ttl, msg.stamp.len())
@@ -264,10 +264,10 @@ async fn critical_unconfirmed(ctx: &mut Ctx) -> Judged {
         .link
         .expect(|f| read(f).filter(|e| e.iter().any(|entry| entry.message_id == wanted)))
         .await
-        .map_err(came("no receipt for the text behind it"))?;
+        .map_err(came("no receipt for the following text"))?;
     let before = session.link.passed_over.iter().filter_map(read).flatten();
     let wrong = before.chain(entries).any(|entry| entry.message_id == unconfirmed);
-    check(!wrong, || "a critical body that nobody knows has a receipt".to_owned())
+    check(!wrong, || "an unknown critical body has a receipt".to_owned())
 }
 
 async fn unknown_confirmed(ctx: &mut Ctx) -> Judged {
@@ -303,7 +303,7 @@ async fn before_pull(ctx: &mut Ctx) -> Judged {
     confirmed(&mut to_ada, &ada, &marker).await?;
     link.ping().await.map_err(came("no pong"))?;
     let early = link.passed_over.iter().any(|frame| matches!(frame, Frame::Msg(_)));
-    check(!early, || "a Msg came before our Pull".to_owned())?;
+    check(!early, || "a Msg arrived before our Pull".to_owned())?;
     pull(&mut link).await;
     confirmed(&mut link, &ben, &first).await.map(drop)
 }
@@ -325,9 +325,9 @@ async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
         let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
         let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
         expect_result(&mut session, &bytes, AckResult::Stored).await?;
-        session.link.note("SIGKILL, and start again");
+        session.link.note("SIGKILL and restart");
         let started = target.restart().await;
-        started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+        started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         let mut again = Session::open(ctx, Person::contact(1)).await?;
         expect_result(&mut again, &bytes, AckResult::Duplicate).await?;
     }
@@ -340,14 +340,14 @@ pub const SCRIPTS: &[Script] = &[
     script!("link.share-fresh", "LNK-05",
         "Two links. The target's two shares differ.", fresh_share),
     script!("link.auth-own", "LNK-02",
-        "An honest link. The target's Auth verifies and names an identity of its own.", reflection),
+        "A valid link. The target's Auth verifies and names its own identity.", reflection),
     script!("gossip.proofs", "LNK-03",
         "A stranger's link. The mailbox proofs that the target sends verify.", hello_and_proofs),
     script!("gossip.stranger-card", "GSP-08",
-        "A stranger who shows a contact card. The target shows its intro card and no other.",
+        "A stranger presents a contact card. The target presents only its intro card.",
         stranger_card),
     script!("gossip.stranger-proofs", "GSP-07",
-        "A contact learns the contact mailbox. To a stranger the target does not prove it.",
+        "A contact learns the contact mailbox. The target does not prove it to a stranger.",
         stranger_proofs),
     script!("gossip.stranger-text", "REQ-11",
         "A stranger's text for the intro mailbox. REFUSED(NOT_FOR_ME).", stranger_text),
@@ -355,27 +355,28 @@ pub const SCRIPTS: &[Script] = &[
         "A stranger's envelope for the contact mailbox. REFUSED(NOT_FOR_ME).",
         stranger_contact_mailbox),
     script!("gossip.duplicate", "GSP-25",
-        "A text's envelope twice, and a receipt's. STORED, then DUPLICATE.", duplicate),
+        "A text's envelope and a receipt's envelope, each twice. STORED, then DUPLICATE.",
+        duplicate),
     script!("gossip.sealed-again", "GSP-27",
         "The same message in two envelopes. STORED, then DUPLICATE.", sealed_again),
     script!("gossip.broken-card-inside", "GSP-51",
         "A contact's message with a card whose signature is broken. STORED, and a receipt.",
         broken_card_inside),
     script!("gossip.before-pull", "GSP-12",
-        "A text on a link without Pull. Its receipt comes after the Pull, not before.",
+        "A text on a link without Pull. Its receipt arrives after the Pull, not before.",
         before_pull),
     script!("delivery.receipt", "DLV-11",
         "A text. The target's receipt of kind 1 opens and names the message and its hash.",
         receipt),
     script!("delivery.receipt-chain", "SEA-14",
-        "A text. The receipt has no place in a chain; it comes with ttl 0 and without a stamp.",
+        "A text. The receipt has no chain position; it arrives with ttl 0 and without a stamp.",
         receipt_envelope),
     script!("delivery.receipt-expiry", "ENV-11",
         "A text. The receipt's envelope expires within 14 days, at a whole hour.", receipt_expiry),
     script!("delivery.receipt-mailbox", "ENV-10",
         "A text. The receipt is for our contact mailbox, and its ext is empty.", receipt_mailbox),
     script!("delivery.critical-unconfirmed", "SEA-37",
-        "A critical body that nobody knows, then a text. Only the text has a receipt.",
+        "An unknown critical body, then a text. Only the text has a receipt.",
         critical_unconfirmed),
     script!("delivery.unknown-confirmed", "SEA-36",
         "A body type of a later version. It has a receipt like a text.", unknown_confirmed),

@@ -97,7 +97,7 @@ const fn fine(
 /// All of them. "Refused" is `Bye{PROTOCOL}`.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[FrameFault] = &[
-    fault("card.short", "CNV-04", "A card that ends inside its name. Refused.",
+    fault("card.short", "CNV-04", "A card that is truncated inside its name. Refused.",
         |d| written(d, |b| b.truncate(52))),
     fault("card.last-zero", "CNV-04", "A card whose last byte is 0, without that byte. Refused.",
         |d| {
@@ -107,9 +107,9 @@ pub const FAULTS: &[FrameFault] = &[
             if d.make == Make::Bad { card.pop(); }
             shown(card)
         }),
-    fault("card.trailing", "CNV-05", "A signed byte behind the last field. Refused.",
+    fault("card.trailing", "CNV-05", "A signed byte after the last field. Refused.",
         |d| written(d, |b| b.push(0))),
-    fault("card.more-behind", "CNV-05", "A byte behind the signature. Refused.",
+    fault("card.more-behind", "CNV-05", "A trailing byte after the signature. Refused.",
         |d| {
             let mut card = d.person.card_bytes(0, d.now);
             if d.make == Make::Bad { card.push(0); }
@@ -179,28 +179,28 @@ pub const FAULTS: &[FrameFault] = &[
         "A relay key whose y is written as p + 3, a point of large order. Refused.",
         |d| with_relay(d, |r| r.key = LARGE_OVER_P)),
     fault("card.mailbox-over-p", "CNV-10",
-        "A mailbox that is the neutral point with y = p + 1; its signature holds. Refused.",
+        "A mailbox that is the neutral point with y = p + 1; its signature verifies. Refused.",
         |d| drawn(d, 0, |c, p| neutral_mailbox(c, p, NEUTRAL_OVER_P))),
     fault("card.mailbox-neutral", "CNV-11",
-        "A mailbox that is the neutral point; its signature holds. Refused.",
+        "A mailbox that is the neutral point; its signature verifies. Refused.",
         |d| drawn(d, 0, |c, p| neutral_mailbox(c, p, NEUTRAL))),
     fine("card.mailbox-mixed", "CNV-16",
-        "A mailbox and an R that are sums with a point of order 8. Nothing is wrong with them.",
+        "A mailbox and an R that each include a point of order 8. Accepted.",
         |d| drawn(d, 0, mixed_mailbox)),
-    fault("card.name-turned", "IDN-36", "U+202E in the name, which turns the line. Refused.",
+    fault("card.name-turned", "IDN-36", "U+202E, a right-to-left override, in the name. Refused.",
         |d| drawn(d, 0, |c, _| c.name = "Zed\u{202e}deZ".into())),
     fault("card.name-tag", "IDN-36", "U+E0041, an invisible tag, in the name. Refused.",
         |d| drawn(d, 0, |c, _| c.name = "Zed\u{e0041}".into())),
     fault("card.name-two-lines", "IDN-36", "A line feed in the name. Refused.",
         |d| drawn(d, 0, |c, _| c.name = b"Zed\nAda".to_vec())),
-    fault("card.window-empty", "IDN-37", "A sealing key that ends when it begins. Refused.",
+    fault("card.window-empty", "IDN-37", "A sealing key with an empty validity window. Refused.",
         |d| drawn(d, 0, |c, _| c.sealing[0].not_after = c.sealing[0].not_before)),
-    fault("card.window-long", "IDN-38", "A sealing key for 28 days and 1 ms. Refused.",
+    fault("card.window-long", "IDN-38", "A sealing key valid for 28 days and 1 ms. Refused.",
         |d| drawn(d, 0, |c, _| {
             c.sealing[0].not_after = c.sealing[0].not_before + 28 * 86_400_000 + 1;
         })),
     fine("card.window-ended", "IDN-38",
-        "A sealing key for 28 days, which ended in 1970. Nothing is wrong with it.",
+        "A sealing key valid for 28 days, which expired in 1970. Accepted.",
         |d| drawn(d, 0, |c, _| {
             c.sealing[0].not_before = 1;
             c.sealing[0].not_after = 28 * 86_400_000 + 1;
@@ -220,7 +220,7 @@ pub const FAULTS: &[FrameFault] = &[
             c.mailboxes[0].ownership_signature = sign_owner(&p.intro_seed, &p.identity(), 1);
         })),
     fault("card.owner-other-identity", "IDN-06",
-        "A mailbox key that signed for somebody else. Refused.",
+        "A mailbox key that signed for another person. Refused.",
         |d| drawn(d, 0, |c, p| {
             c.mailboxes[0].ownership_signature = sign_owner(&p.intro_seed, &[7; 32], 0);
         })),
@@ -238,8 +238,8 @@ pub const FAULTS: &[FrameFault] = &[
             shown([bytes.as_slice(), &signature].concat())
         }),
     fine("card.features-unknown", "VER-01",
-        "Feature bits that nobody knows. Nothing is wrong with them.",
+        "Unknown feature bits. Accepted.",
         |d| drawn(d, 0, |c, _| c.features = vec![0xff; 256])),
-    fine("card.ext-unknown", "IDN-43", "An extension of 1,024 bytes. Nothing is wrong with it.",
+    fine("card.ext-unknown", "IDN-43", "An extension of 1,024 bytes. Accepted.",
         |d| drawn(d, 0, |c, _| c.ext = vec![7; 1024])),
 ];

@@ -64,10 +64,10 @@ async fn judge(ctx: &mut Ctx, fault: &LetterFault) -> Result<(), Verdict> {
     // Ada or Ben, so that Cyr is somebody else.
     let number = ctx.choose.below(2) as usize;
     let mut session = Session::open(ctx, Person::contact(number)).await?;
-    good(ctx, &mut session, "the twin").await?;
+    good(ctx, &mut session, "the valid control").await?;
     let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
     let bytes = wrong_bytes(letter, fault.change, &mut ctx.fresh)?;
-    session.link.note("the fault");
+    session.link.note("the invalid envelope");
     let ack = session
         .hand_over(&bytes)
         .await
@@ -77,7 +77,7 @@ async fn judge(ctx: &mut Ctx, fault: &LetterFault) -> Result<(), Verdict> {
         return Err(Verdict::Fail(format!("expected {:?}, got {}", fault.answer, words(&ack))));
     }
     let mut again = Session::open(ctx, Person::contact(number)).await?;
-    good(ctx, &mut again, "afterwards a good letter").await
+    good(ctx, &mut again, "afterwards a valid message").await
 }
 
 /// Hands a good letter over, which is stored.
@@ -165,11 +165,12 @@ const NOT_FOR_ME: Answer = Answer::Refused(RefusalReason::NotForMe);
 #[rustfmt::skip] // a table
 pub const FAULTS: &[LetterFault] = &[
     fault("envelope.trailing", "ENV-01", MALFORMED,
-        "A byte behind an envelope for somebody else, which no seal is in the way of. MALFORMED.",
+        "A trailing byte after an envelope for a third party, so that no seal check applies. \
+         MALFORMED.",
         Bytes(|b| { b[3..35].fill(7); b.push(0); })),
     fault("envelope.cut", "ENV-01", MALFORMED, "The last byte is missing. MALFORMED.",
         Bytes(|b| b.truncate(b.len() - 1))),
-    fault("envelope.cut-header", "GSP-23", MALFORMED, "40 bytes of an envelope. MALFORMED.",
+    fault("envelope.cut-header", "GSP-23", MALFORMED, "Only 40 bytes of an envelope. MALFORMED.",
         Bytes(|b| b.truncate(40))),
     fault("envelope.layout-0", "ENV-02", MALFORMED, "Layout 0. MALFORMED.",
         Draft(|l, _| l.envelope.layout = 0)),
@@ -181,12 +182,13 @@ pub const FAULTS: &[LetterFault] = &[
         "An ext of 256 bytes, which the seal binds. It opens.",
         Draft(|l, _| l.envelope.ext = vec![7; 256])),
     fault("envelope.expiry-no-hour", "ENV-04", MALFORMED,
-        "An expiry that is no whole hour. MALFORMED.",
+        "An expiry that is not a whole hour. MALFORMED.",
         Draft(|l, _| l.envelope.expires_at += 1)),
-    fault("envelope.sealed-empty", "ENV-09", MALFORMED, "Nothing sealed, by suite 2. MALFORMED.",
+    fault("envelope.sealed-empty", "ENV-09", MALFORMED,
+        "An empty sealed part, with suite 2. MALFORMED.",
         Sealed(|e| { e.suite = 2; e.sealed.clear(); })),
     fault("envelope.no-bucket", "ENV-08", MALFORMED,
-        "One byte more than a bucket, for somebody else. MALFORMED.",
+        "One byte more than a bucket, for another person. MALFORMED.",
         Sealed(|e| { e.mailbox = [7; 32]; e.sealed.push(0); })),
     fault("seal.suite-2", "SEA-15", UNKNOWN_KEY, "Suite 2. UNKNOWN_KEY.",
         Draft(|l, _| l.envelope.suite = 2)),
@@ -195,20 +197,22 @@ pub const FAULTS: &[LetterFault] = &[
         Sealed(|e| { e.suite = 2; e.sealed.truncate(100); })),
     fault("seal.key-id", "SEA-16", UNKNOWN_KEY, "Another key_id. UNKNOWN_KEY.",
         Draft(|l, _| l.envelope.key_id[0] ^= 1)),
-    fault("seal.tag-flipped", "SEA-18", MALFORMED, "One bit of the tag. MALFORMED.",
+    fault("seal.tag-flipped", "SEA-18", MALFORMED, "One bit of the tag is flipped. MALFORMED.",
         Bytes(|b| { let last = b.len() - 1; b[last] ^= 1; })),
-    fault("seal.ciphertext-flipped", "SEA-18", MALFORMED, "One bit of the ciphertext. MALFORMED.",
+    fault("seal.ciphertext-flipped", "SEA-18", MALFORMED,
+        "One bit of the ciphertext is flipped. MALFORMED.",
         Sealed(|e| e.sealed[1200] ^= 1)),
     fault("seal.kem-flipped", "SEA-18", MALFORMED,
-        "One bit of the ML-KEM ciphertext, which rejects silently. MALFORMED.",
+        "One bit of the ML-KEM ciphertext is flipped (implicit rejection). MALFORMED.",
         Sealed(|e| e.sealed[5] ^= 1)),
-    fault("seal.share-flipped", "SEA-18", MALFORMED, "One bit of the X25519 share. MALFORMED.",
+    fault("seal.share-flipped", "SEA-18", MALFORMED,
+        "One bit of the X25519 share is flipped. MALFORMED.",
         Sealed(|e| e.sealed[1100] ^= 1)),
     fault("seal.share-low-order", "SEA-05", MALFORMED,
-        "A share of zeros, and a seal made with the result that it gives. MALFORMED.",
+        "An all-zero share, with the seal made from the resulting secret. MALFORMED.",
         Draft(|l, _| l.share = Some([0; 32]))),
     fault("seal.header-changed", "SEA-02", MALFORMED,
-        "Another expiry after sealing, an hour later. MALFORMED.",
+        "The expiry is moved by an hour after sealing. MALFORMED.",
         Sealed(|e| e.expires_at += HOUR_MS)),
     fault("seal.purge-hash", "SEA-19", MALFORMED, "A purge_hash of another key. MALFORMED.",
         Draft(|l, rng| l.envelope.purge_hash = rng.array())),
@@ -222,7 +226,7 @@ pub const FAULTS: &[LetterFault] = &[
         "A purge_hash of the right key, without the label. MALFORMED.",
         Draft(|l, _| l.envelope.purge_hash = blake2b_256(&[&l.purge_key]))),
     fault("seal.length-over", "SEA-20", MALFORMED,
-        "A full plaintext, and a length one more than fits. MALFORMED.",
+        "A full plaintext whose length field is one too large. MALFORMED.",
         Plain(|p, l| {
             let mut signed = l.signed.clone();
             signed.body = vec![b'a'; 40];
@@ -233,7 +237,8 @@ pub const FAULTS: &[LetterFault] = &[
         Plain(|p, _| p[32..36].fill(0xff))),
     fault("seal.padding", "SEA-21", MALFORMED, "The last byte of padding is 1. MALFORMED.",
         Plain(|p, _| { let last = p.len() - 1; p[last] = 1; })),
-    fault("seal.bucket-larger", "SEA-22", MALFORMED, "The next bucket. MALFORMED.",
+    fault("seal.bucket-larger", "SEA-22", MALFORMED,
+        "Padding to the next larger bucket. MALFORMED.",
         Plain(|p, _| p.resize(p.len() * 2, 0))),
     fault("seal.signed-layout", "SEA-23", MALFORMED, "Signed bytes of layout 2. MALFORMED.",
         Draft(|l, _| l.signed.layout = 2)),
@@ -242,10 +247,10 @@ pub const FAULTS: &[LetterFault] = &[
     fault("seal.audience-group", "SEA-24", MALFORMED, "An audience that is a group. MALFORMED.",
         Draft(|l, _| l.signed.audience_kind = 1)),
     fault("seal.audience-other", "SEA-25", MALFORMED,
-        "Signed for somebody else and sealed to the target. MALFORMED.",
+        "Signed for another person and sealed to the target. MALFORMED.",
         Draft(|l, _| l.signed.audience = Person::published("cyr").identity())),
     fault("seal.sender-small-order", "SEA-26", MALFORMED,
-        "A sender of small order, with a signature that lenient verifiers take. MALFORMED.",
+        "A sender of small order, with a signature that lenient verifiers accept. MALFORMED.",
         Plain(|p, l| {
             let mut signed = l.signed.clone();
             signed.sender = [0; 32];
@@ -254,7 +259,8 @@ pub const FAULTS: &[LetterFault] = &[
             let at = signature_at(p);
             p[at..at + 64].copy_from_slice(&crate::peer::signature_of_neutral(&l.signer_seed));
         })),
-    fault("seal.signature-flipped", "SEA-27", MALFORMED, "One bit of the signature. MALFORMED.",
+    fault("seal.signature-flipped", "SEA-27", MALFORMED,
+        "One bit of the signature is flipped. MALFORMED.",
         Plain(|p, _| { let at = signature_at(p); p[at + 9] ^= 1; })),
     fault("seal.signature-malleable", "CNV-12", MALFORMED, "L is added to S. MALFORMED.",
         Plain(|p, _| {
@@ -273,10 +279,10 @@ pub const FAULTS: &[LetterFault] = &[
         "The equation holds only when it is multiplied by 8. MALFORMED.",
         Plain(|p, l| resigned(p, l, |s, m| sign_cofactored(s, "sign/message", m)))),
     fault("seal.signer-other", "SEA-27", MALFORMED,
-        "Another contact's name, our signature: nobody speaks as somebody else. MALFORMED.",
+        "Another contact as sender, with our signature (impersonation). MALFORMED.",
         Draft(|l, _| l.signed.sender = Person::published("cyr").identity())),
     fault("seal.body-changed", "SEA-27", MALFORMED,
-        "Other words under the signature. MALFORMED.",
+        "The text is changed after signing. MALFORMED.",
         Plain(|p, _| { let at = signature_at(p) - 1; p[at] ^= 1; })),
     fault("seal.label-other", "IDN-02", MALFORMED, "Signed under another label. MALFORMED.",
         Plain(|p, l| {
@@ -293,15 +299,16 @@ pub const FAULTS: &[LetterFault] = &[
         Draft(|l, _| l.invisible(kind::RECEIPT, vec![0, 0]))),
     fault("body.receipt-kind", "SEA-32", MALFORMED, "A receipt entry of kind 3. MALFORMED.",
         Draft(|l, _| l.invisible(kind::RECEIPT, [&[0, 1], [7; 64].as_slice(), &[3]].concat()))),
-    fault("body.receipt-trailing", "SEA-28", MALFORMED, "A byte behind a receipt. MALFORMED.",
+    fault("body.receipt-trailing", "SEA-28", MALFORMED,
+        "A trailing byte after a receipt. MALFORMED.",
         Draft(|l, _| l.invisible(kind::RECEIPT, [&[0, 1], [7; 64].as_slice(), &[1, 0]].concat()))),
     fault("body.receipt-in-chain", "SEA-29", MALFORMED, "A receipt with a counter. MALFORMED.",
         Draft(|l, _| { l.invisible(kind::RECEIPT, [&[0, 1], [7; 64].as_slice(), &[1]].concat());
                        l.signed.counter = 1; })),
     fault("body.receipt-of-nothing", "DLV-05", Stored,
-        "A receipt for a message that nobody sent. It is stored and means nothing.",
+        "A receipt for a message that was never sent. It is stored and has no effect.",
         Draft(|l, _| l.invisible(kind::RECEIPT, [&[0, 1], [7; 64].as_slice(), &[1]].concat()))),
-    fault("body.card-empty", "SEA-34", MALFORMED, "A card without bytes. MALFORMED.",
+    fault("body.card-empty", "SEA-34", MALFORMED, "An empty card. MALFORMED.",
         Draft(|l, _| l.invisible(kind::CARD, Vec::new()))),
     fault("body.request-text-long", "SEA-33", MALFORMED,
         "A contact request with a text of 1,025 bytes. MALFORMED.",
@@ -315,11 +322,11 @@ pub const FAULTS: &[LetterFault] = &[
     fault("body.unknown", "SEA-36", Stored, "A body type of a later version. STORED.",
         Draft(|l, _| l.signed.body_type = 0x0777)),
     fault("gossip.sender-stranger", "GSP-26", NOT_FOR_ME,
-        "A stranger's message, which a contact brings. NOT_FOR_ME.",
+        "A stranger's message, forwarded by a contact. NOT_FOR_ME.",
         Draft(|l, rng| { let stranger = Person::stranger(rng);
                          l.signed.sender = stranger.identity();
                          l.signer_seed = stranger.identity_seed; })),
-    fault("gossip.expired", "SEA-17", Stored, "An expiry a month ago. STORED all the same.",
+    fault("gossip.expired", "SEA-17", Stored, "An expiry a month ago. Still STORED.",
         Draft(|l, _| l.envelope.expires_at -= 40 * 24 * HOUR_MS)),
     fault("gossip.expires-never", "GSP-31", Stored, "The last hour of u64 as expiry. STORED.",
         Draft(|l, _| l.envelope.expires_at = u64::MAX / HOUR_MS * HOUR_MS)),

@@ -86,7 +86,7 @@ async fn cards(ctx: &mut Ctx) -> Judged {
     // Two, and two more if a second has begun meanwhile; the first of them on the link before.
     let taken = hello.your_card_seq.checked_sub(first);
     check(taken.is_some_and(|taken| taken < 5), || {
-        format!("of {CARDS} cards at once it took the last or a late one: {taken:?}")
+        format!("of a burst of {CARDS} cards the target accepted the last or a late one: {taken:?}")
     })?;
     // What comes later is made later.
     while ctx.now() <= first + CARDS {
@@ -247,19 +247,20 @@ pub const SCRIPTS: &[Script] = &[
     script!("limits.mailboxes-17", "LIM-06",
         "A stranger proves 16 mailboxes, twice, and then a 17th. Bye{PROTOCOL}.", mailboxes),
     script!("limits.cards", "LIM-07",
-        "Ada shows twelve cards at once. The last ones are not taken.", cards),
+        "Ada presents a burst of twelve cards. The last ones are ignored.", cards),
     script!("limits.malformed", "LIM-08",
-        "A stranger's ninth envelope that is none. Bye{PROTOCOL}, and no Ack.", junk_of_stranger),
+        "A stranger's ninth malformed envelope. Bye{PROTOCOL}, and no Ack.", junk_of_stranger),
     script!("limits.malformed-contact", "LIM-08",
-        "A contact's ninth envelope that is none. Bye{PROTOCOL}, and no Ack.", junk_of_contact),
+        "A contact's ninth malformed envelope. Bye{PROTOCOL}, and no Ack.", junk_of_contact),
     script!("limits.unopened", "LIM-08",
         "A stranger's ninth envelope that does not open. Bye{PROTOCOL}.",
         unopened_of_stranger).alone(),
     script!("limits.unopened-contact", "LIM-08",
-        "Twenty envelopes of a contact that do not open. A text behind them is stored.",
+        "Twenty envelopes from a contact that do not open. A following text is stored.",
         unopened_of_contact),
     script!("limits.openings", "LIM-09",
-        "40 texts of one stranger at once. Two seconds' worth are opened; the others are BUSY.",
+        "A burst of 40 texts from one stranger. Two seconds' worth are opened; the others get \
+         BUSY.",
         openings_of_one).alone(),
     script!("limits.openings-all", "LIM-09",
         "24 strangers with 8 texts each. Not all of them are opened at once.",

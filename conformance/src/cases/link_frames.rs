@@ -98,24 +98,28 @@ async fn judge(ctx: &mut Ctx, fault: &FrameFault) -> Result<Verdict, Verdict> {
     match send(ctx, fault, Make::Good).await? {
         Seen::Alive => {}
         Seen::Nothing => {
-            return Err(Verdict::Inconclusive("the twin was not answered in time".to_owned()));
+            return Err(Verdict::Inconclusive(
+                "the valid control was not answered in time".to_owned(),
+            ));
         }
-        seen => return Err(Verdict::Fail(format!("the twin is not accepted: {seen:?}"))),
+        seen => return Err(Verdict::Fail(format!("the valid control is not accepted: {seen:?}"))),
     }
     let seen = send(ctx, fault, Make::Bad).await?;
     let protocol = ByeReason::Protocol as i32;
     let verdict = match (fault.end, seen) {
         (End::Goes, Seen::Alive) => Verdict::Pass,
         (End::Goes, Seen::Closed(bye)) => {
-            return Err(Verdict::Fail(format!("it is no fault; the link ended, bye {bye:?}")));
+            return Err(Verdict::Fail(format!(
+                "the input is valid, but the link ended, bye {bye:?}"
+            )));
         }
-        (_, Seen::Alive) => return Err(Verdict::Fail("the link goes on".to_owned())),
+        (_, Seen::Alive) => return Err(Verdict::Fail("the link continues".to_owned())),
         (_, Seen::Nothing) => {
-            let text = "the link neither ended nor went on within the deadline";
+            let text = "the link neither ended nor continued before the deadline";
             return Err(Verdict::Inconclusive(text.to_owned()));
         }
         (_, Seen::Broken(refused)) => {
-            return Err(Verdict::Fail(format!("the target sent what is not allowed: {refused}")));
+            return Err(Verdict::Fail(format!("the target sent invalid data: {refused}")));
         }
         (End::ByeShould | End::ByeMust, Seen::Closed(Some(bye))) if bye == protocol => {
             Verdict::Pass
@@ -138,12 +142,16 @@ async fn send(ctx: &mut Ctx, fault: &FrameFault, make: Make) -> Result<Seen, Ver
     let mut link = ctx.link(&person).await?;
     link.ping()
         .await
-        .map_err(|ended| unserved(&format!("no pong before the fault: {ended}"), &ended))?;
+        .map_err(|ended| unserved(&format!("no pong before the violation: {ended}"), &ended))?;
     let desk = Desk { person: &person, handshake_hash: link.handshake_hash(), now, make };
     match (fault.wrong, make) {
         (Wrong::Plain(plain), _) => {
             for chunk in plain(&desk).chunks(16_384) {
-                link.send_plain(chunk, if desk.bad() { "the fault" } else { "the twin" }).await;
+                link.send_plain(
+                    chunk,
+                    if desk.bad() { "the invalid envelope" } else { "the valid control" },
+                )
+                .await;
             }
         }
         (Wrong::Records(records), Make::Bad) => {
@@ -152,7 +160,7 @@ async fn send(ctx: &mut Ctx, fault: &FrameFault, make: Make) -> Result<Seen, Ver
         }
         (Wrong::Records(_), Make::Good) => {
             let two = [ping(2), ping(3)].concat();
-            link.send_plain(&two, "the twin").await;
+            link.send_plain(&two, "the valid control").await;
         }
     }
     if desk.bad() && fault.end != End::Goes {
@@ -279,42 +287,42 @@ pub const FAULTS: &[FrameFault] = &[
         |link| { let mut r = link.record(&ping(2)); r[5] ^= 1; r }),
     records("record.replayed", "LNK-26", "A record is sent twice. The link ends.",
         |link| { let r = link.record(&ping(2)); [r.as_slice(), &r].concat() }),
-    records("record.reordered", "LNK-26", "Two records change places. The link ends.",
+    records("record.reordered", "LNK-26", "Two records are swapped. The link ends.",
         |link| { let (a, b) = (link.record(&ping(2)), link.record(&ping(3))); [b, a].concat() }),
     records("record.skipped", "LNK-26", "A record is left out. The link ends.",
         |link| { link.record(&ping(2)); link.record(&ping(3)) }),
     records("record.empty", "LNK-25", "A record without plaintext. The link ends.",
         |link| link.record(&[])),
-    records("record.short", "LNK-25", "The length of a record says 15. The link ends.",
+    records("record.short", "LNK-25", "A record with a length prefix of 15. The link ends.",
         |_| vec![0, 15]),
     plain("frame.length-0", "LNK-34", ByeShould, "A frame of length 0. The link ends.",
         |d| d.pick(ping(2), vec![0; 4])),
     plain("frame.length-1", "LNK-34", ByeShould, "A frame of length 1. The link ends.",
         |d| d.pick(ping(2), vec![0, 0, 0, 1, 0])),
     plain("frame.length-131073", "LNK-34", ByeShould,
-        "The length 131,073 and a type. The link ends before the body comes.",
+        "A frame header with length 131,073. The link ends before the body arrives.",
         |d| d.pick(ping(2), vec![0, 2, 0, 1, 0x0f, 0xff])),
     plain("frame.length-131073-whole", "LNK-34", ByeShould,
-        "A whole frame of 131,073 bytes that could be skipped. The link ends.",
+        "A complete skippable frame of 131,073 bytes. The link ends.",
         |d| raw(0x0fff, &vec![0; d.pick(131_070, 131_071)])),
     plain("frame.length-131072", "LNK-34", Goes,
-        "A frame of 131,072 bytes, the most that there may be. The link goes on.",
+        "A frame of 131,072 bytes, the maximum. The link continues.",
         |_| raw(0x0fff, &[0; 131_070])),
     plain("frame.unknown-critical", "LNK-35", ByeShould,
-        "A critical type that nobody knows. The link ends.",
+        "An unknown critical type. The link ends.",
         |d| raw(d.pick(0x0fff, 0x8fff), b"later")),
     plain("frame.unknown-skipped", "LNK-36", Goes,
-        "A type that nobody knows and that is not critical. It is skipped.",
+        "An unknown non-critical type. It is skipped.",
         |_| raw(0x0fff, b"later")),
     plain("frame.unknown-too-much", "LNK-37", ByeShould,
-        "More than 1 MiB of frames to be skipped. The link ends; 7/8 of it are skipped.",
+        "More than 1 MiB of skippable frames. The link ends; 7/8 of that amount is skipped.",
         |d| raw(0x0fff, &[0; 131_070]).repeat(d.pick(7, 9))),
-    plain("frame.body-cut", "LNK-38", ByeShould, "A Ping whose number is cut off. The link ends.",
+    plain("frame.body-cut", "LNK-38", ByeShould, "A Ping with a truncated number. The link ends.",
         |d| raw(5, d.pick(&[8, 1], &[8]))),
     plain("frame.unknown-field", "LNK-40", Goes, "A Ping with a field 15. It is answered.",
         |d| raw(5, d.pick(&[8, 1], &[8, 1, 0x7a, 1, 0]))),
     plain("frame.field-order", "LNK-38", Goes,
-        "A Hello whose fields come last first. It is taken.",
+        "A Hello with its fields in reverse order. It is accepted.",
         |d| raw(FrameType::Hello as u16, &reversed_hello(d))),
     plain("frame.second-auth", "LNK-33", ByeShould, "A second Auth. The link ends.",
         |d| d.pick(ping(2), Frame::Auth(v1::Auth {
@@ -357,7 +365,7 @@ pub const FAULTS: &[FrameFault] = &[
     plain("frame.ack-reason", "LNK-42", ByeShould, "STORED with a reason. The link ends.",
         |d| ack(d, |m| m.reason = 3)),
     plain("frame.wire-type", "CNV-18", ByeShould,
-        "A Hello whose clock comes as eight bytes instead of a varint. The link ends.",
+        "A Hello whose clock arrives as eight bytes instead of a varint. The link ends.",
         |d| { let mut hello = hello(d.person, d.now);
               let clock = std::mem::take(&mut hello.now);
               let mut bytes = hello.encode_to_vec();
@@ -366,7 +374,7 @@ pub const FAULTS: &[FrameFault] = &[
                   .encode_to_vec()); }
               raw(FrameType::Hello as u16, &bytes) }),
     plain("frame.enum-wide", "CNV-19", Goes,
-        "An Ack whose result is 2^32 + 1, which is STORED. The link goes on.",
+        "An Ack whose result is 2^32 + 1, which is STORED. The link continues.",
         |d| { let result = v1::AckResult::Stored as i32;
               let with = |result| v1::Ack { id: vec![7; 32], result, ..v1::Ack::default() };
               if !d.bad() { return Frame::Ack(with(result)).bytes(); }
@@ -398,7 +406,7 @@ pub const FAULTS: &[FrameFault] = &[
     plain("gossip.card-flipped", "GSP-11", ByeMust, "One bit of a card is flipped. Bye{PROTOCOL}.",
         |d| card(d, |c| { let last = c.len() - 1; c[last] ^= 1; })),
     plain("gossip.card-of-another", "GSP-11", ByeMust,
-        "A good card of somebody else. Bye{PROTOCOL}.",
+        "A valid card of another person. Bye{PROTOCOL}.",
         |d| card(&Desk { person: d.pick(d.person, &Person::published("cyr")), ..*d }, |_| {})),
     plain("gossip.push-twice", "GSP-13", ByeMust,
         "A Push before the End of another. Bye{PROTOCOL}.",

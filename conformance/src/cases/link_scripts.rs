@@ -36,7 +36,7 @@ async fn own_versions(ctx: &mut Ctx) -> Judged {
     versions.sort_unstable();
     versions.dedup();
     check(versions.contains(&1) && versions.len() == count, || {
-        format!("its version list is {versions:?}, {count} entries")
+        format!("the target's version list is {versions:?}, {count} entries")
     })?;
     if !versions.contains(&2) {
         return Ok(());
@@ -48,7 +48,7 @@ async fn own_versions(ctx: &mut Ctx) -> Judged {
     let reached = ctx.dial(&plan).await?;
     check(
         !matches!(reached, Reached::First(Ended::Closed, _) | Reached::Second(Ended::Closed, _)),
-        || "it offers version 2 and does not speak it".to_owned(),
+        || "the target offers version 2 but does not speak it".to_owned(),
     )
 }
 
@@ -102,10 +102,10 @@ async fn ended_by(ctx: &mut Ctx, plain: &[u8]) -> Result<Box<Link>, Verdict> {
     let mut link = stranger(ctx).await?;
     link.ping().await.map_err(came("no pong"))?;
     link.passed_over.clear();
-    link.send_plain(plain, "what ends a link").await;
+    link.send_plain(plain, "input that ends a link").await;
     match link.to_end().await {
         Ended::Closed => Ok(link),
-        ended => Err(came("it does not end")(ended)),
+        ended => Err(came("the link does not end")(ended)),
     }
 }
 
@@ -120,16 +120,16 @@ async fn last_word(ctx: &mut Ctx) -> Judged {
     let link = ended_by(ctx, &plain).await?;
     let bye = link.passed_over.iter().position(is_bye);
     let Some(at) = bye else {
-        return Err(Verdict::Inconclusive("it says no Bye (LNK-43)".to_owned()));
+        return Err(Verdict::Inconclusive("the target sends no Bye (LNK-43)".to_owned()));
     };
-    check(at + 1 == link.passed_over.len(), || "a frame comes after its Bye".to_owned())
+    check(at + 1 == link.passed_over.len(), || "a frame arrives after its Bye".to_owned())
 }
 
 async fn said_why(ctx: &mut Ctx) -> Judged {
     let link = ended_by(ctx, &raw(0x8fff, b"later")).await?;
     let last = link.passed_over.last();
     let said = matches!(last, Some(Frame::Bye(b)) if b.reason == ByeReason::Protocol as i32);
-    check(said, || format!("its last frame is {}", last.map_or("none", Frame::name)))
+    check(said, || format!("the target's last frame is {}", last.map_or("none", Frame::name)))
 }
 
 async fn bye_unknown(ctx: &mut Ctx) -> Judged {
@@ -139,7 +139,7 @@ async fn bye_unknown(ctx: &mut Ctx) -> Judged {
             .passed_over
             .iter()
             .any(|frame| matches!(frame, Frame::Bye(b) if b.reason == ByeReason::Protocol as i32));
-        check(!blamed, || format!("Bye with the reason {reason} counts as a fault"))?;
+        check(!blamed, || format!("Bye with the reason {reason} is treated as a violation"))?;
     }
     ctx.still_serves().await
 }
@@ -149,8 +149,8 @@ async fn refusal_unknown(ctx: &mut Ctx) -> Judged {
     let result = AckResult::Refused as i32;
     let ack = v1::Ack { id: vec![7; 32], result, reason: 77, ..v1::Ack::default() };
     link.send(&Frame::Ack(ack)).await;
-    link.ping().await.map_err(came("after a refusal for a later reason"))?;
-    link.ping().await.map_err(came("after a refusal for a later reason"))
+    link.ping().await.map_err(came("after a refusal with an unknown reason"))?;
+    link.ping().await.map_err(came("after a refusal with an unknown reason"))
 }
 
 async fn after_bye(ctx: &mut Ctx) -> Judged {
@@ -160,18 +160,16 @@ async fn after_bye(ctx: &mut Ctx) -> Judged {
     let bye = Frame::Bye(v1::Bye { reason: 0 }).bytes();
     let msg = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.clone() };
     let both = [bye, Frame::Msg(msg).bytes()].concat();
-    session.link.send_plain(&both, "Bye, and a letter behind it").await;
+    session.link.send_plain(&both, "Bye, followed by an envelope").await;
     let ended = session.link.to_end().await;
     check(ended == Ended::Closed, || format!("after our Bye: {ended}"))?;
     let id = envelope_id(&envelope);
     let acked =
         session.link.passed_over.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
-    check(!acked, || "what came after our Bye was acknowledged".to_owned())?;
+    check(!acked, || "data after our Bye was acknowledged".to_owned())?;
     let mut again = introduced(ctx).await?;
     let ack = again.hand_over(&envelope).await.map_err(came("no Ack"))?;
-    check(ack.result == AckResult::Stored as i32, || {
-        "what came after our Bye was taken in".to_owned()
-    })
+    check(ack.result == AckResult::Stored as i32, || "data after our Bye was processed".to_owned())
 }
 
 async fn nonces(ctx: &mut Ctx) -> Judged {
@@ -205,7 +203,7 @@ async fn cut_frames(ctx: &mut Ctx) -> Judged {
             link.send_plain(&frame[..at], "the first part of a frame").await;
             link.send_plain(&frame[at..], "the second part").await;
         }
-        link.ping().await.map_err(came("after frames that were cut"))?;
+        link.ping().await.map_err(came("after split frames"))?;
     }
     Ok(())
 }
@@ -234,7 +232,7 @@ pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, u
     };
     let mut back = TcpStream::connect(other)
         .await
-        .map_err(|error| Verdict::Fail(format!("no connection is accepted: {error}")))?;
+        .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))?;
     let (mut one, mut two) = ([0; 4096], [0; 4096]);
     let (mut forth, mut answer) = (0, Vec::new());
     let until = Instant::now() + ctx.deadline;
@@ -263,14 +261,14 @@ pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, u
 /// The target, dialled by itself through the suite.
 async fn itself(ctx: &mut Ctx) -> Judged {
     let (forth, auth) = joined(ctx, ctx.target).await?;
-    check(forth > 37, || "it did not come to an Auth".to_owned())?;
+    check(forth > 37, || "the handshake did not reach Auth".to_owned())?;
     check(auth == 0, || format!("the target answers itself with an Auth of {auth} bytes"))?;
     ctx.still_serves().await
 }
 
 /// How long a connection lives on which `say` says something every second.
 async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
-    let refused = |error: std::io::Error| Verdict::Fail(format!("no connection: {error}"));
+    let refused = |error: std::io::Error| Verdict::Fail(format!("cannot connect: {error}"));
     let mut stream = TcpStream::connect(ctx.target).await.map_err(refused)?;
     let began = Instant::now();
     let mut buffer = [0; 512];
@@ -282,11 +280,11 @@ async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
         let until = Duration::from_secs(1);
         match timeout(until, stream.read(&mut buffer)).await {
             Ok(Ok(0) | Err(_)) => return Ok(began.elapsed()),
-            Ok(Ok(_)) => return Err(Verdict::Fail("it says something".to_owned())),
+            Ok(Ok(_)) => return Err(Verdict::Fail("the target sends data".to_owned())),
             Err(_) => {}
         }
     }
-    Err(Verdict::Fail("it is not closed after 9 s".to_owned()))
+    Err(Verdict::Fail("the connection is still open after 9 s".to_owned()))
 }
 
 /// A handshake, and no `Auth`.
@@ -296,8 +294,8 @@ async fn five_seconds_halfway(ctx: &mut Ctx) -> Judged {
     let mut stream = stream.ok_or_else(|| Verdict::Fail("no message 2".to_owned()))?;
     match timeout(Duration::from_secs(9), stream.read(&mut [0; 64])).await {
         Ok(Ok(0) | Err(_)) => after_five_seconds(ctx, began.elapsed()).await,
-        Ok(Ok(_)) => Err(Verdict::Fail("it says something".to_owned())),
-        Err(_) => Err(Verdict::Fail("it is not closed after 9 s".to_owned())),
+        Ok(Ok(_)) => Err(Verdict::Fail("the target sends data".to_owned())),
+        Err(_) => Err(Verdict::Fail("the connection is still open after 9 s".to_owned())),
     }
 }
 
@@ -308,7 +306,7 @@ async fn five_seconds(ctx: &mut Ctx, say: &[u8]) -> Judged {
 
 async fn after_five_seconds(ctx: &mut Ctx, lived: Duration) -> Judged {
     let fine = (Duration::from_millis(4_000)..Duration::from_millis(6_500)).contains(&lived);
-    check(fine, || format!("it is closed after {lived:?}"))?;
+    check(fine, || format!("the connection is closed after {lived:?}"))?;
     ctx.still_serves().await
 }
 
@@ -323,12 +321,14 @@ async fn pinged(ctx: &mut Ctx) -> Judged {
         link.deadline = Duration::from_millis(500);
         match link.expect(|_| None::<()>).await {
             Ok(()) | Err(Ended::TimedOut) => {}
-            Err(ended) => return Err(came("it ends")(ended)),
+            Err(ended) => return Err(came("the link ends")(ended)),
         }
     }
     let after = silent.elapsed();
     let fine = (Duration::from_secs(14)..Duration::from_secs(17)).contains(&after);
-    check(link.pings_answered() > 0 && fine, || format!("its Ping after {after:?}"))
+    check(link.pings_answered() > 0 && fine, || {
+        format!("the target's Ping arrives after {after:?}")
+    })
 }
 
 /// Half a record now and then is no sign of life.
@@ -346,12 +346,13 @@ async fn dead(ctx: &mut Ctx) -> Judged {
     let after = silent.elapsed();
     check(ended == Ended::Closed, || format!("after {after:?}: {ended}"))?;
     let fine = (Duration::from_secs(43)..Duration::from_secs(48)).contains(&after);
-    check(fine, || format!("it ends after {after:?}"))
+    check(fine, || format!("the link ends after {after:?}"))
 }
 
 /// A connection from this address that has message 2 and says no more.
 async fn halfway(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Verdict> {
-    let lacking = |e: std::io::Error| Verdict::NotTested(format!("no such address here: {e}"));
+    let lacking =
+        |e: std::io::Error| Verdict::NotTested(format!("no such address on this host: {e}"));
     let socket = TcpSocket::new_v4().map_err(lacking)?;
     socket.bind((from, 0).into()).map_err(lacking)?;
     let Ok(mut stream) = socket.connect(ctx.target).await else { return Ok(None) };
@@ -391,7 +392,7 @@ async fn half_open(ctx: &mut Ctx, addresses: u8, each: usize, most: usize) -> Ju
             streams.extend(halfway(ctx, Ipv4Addr::new(127, 0, 9, last + 1)).await?);
         }
     }
-    check(!streams.is_empty(), || "nobody gets a message 2".to_owned())?;
+    check(!streams.is_empty(), || "no connection gets a message 2".to_owned())?;
     let open = open_ones(&mut streams, most).await;
     check(open <= most, || format!("{open} connections are open, unauthenticated"))?;
     drop(streams);
@@ -420,7 +421,7 @@ async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Ju
     for link in &mut links {
         alive += usize::from(link.ping().await.is_ok());
     }
-    check((1..=most).contains(&alive), || format!("{alive} of {tried} links live"))?;
+    check((1..=most).contains(&alive), || format!("{alive} of {tried} links are up"))?;
     // A contact is served all the same.
     let other = Person::published(if one == Some("ada") { "ben" } else { "ada" });
     let mut link = ctx.link(&other).await?;
@@ -441,7 +442,7 @@ async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Ju
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("link.versions-own", "LNK-06",
-        "The target's version list. It has 1, nothing twice, and no 2 that it does not speak.",
+        "The target's version list contains 1, no duplicates, and 2 only if it speaks it.",
         own_versions),
     script!("link.version-highest", "LNK-04",
         "Versions 9, 1 and 7. The target's Auth names 1, the only one in common.",
@@ -451,56 +452,58 @@ pub const SCRIPTS: &[Script] = &[
     script!("dialled.first-record", "LNK-08",
         "The target dials. Its first record is its Auth and nothing else.", first_record_dialled),
     script!("link.itself", "LNK-31",
-        "The suite joins a dial of the target with the target. It does not answer itself.",
+        "The suite connects the target's dial back to the target. It does not answer itself.",
         itself).alone().needs(&["discovery"]),
     script!("record.sent", "LNK-11",
-        "What the target sends to a contact. No record is without plaintext.", records),
+        "On a contact's link, the target sends no record without plaintext.", records),
     script!("record.sent-short", "LNK-12",
-        "What the target sends to a contact. Records have at most 16,384 bytes.", short_records),
+        "On a contact's link, the target's records have at most 16,384 bytes.", short_records),
     script!("frame.sent", "LNK-13",
-        "What the target sends to a contact. Lengths count exactly type and body.", records),
+        "On a contact's link, the target's frame lengths count exactly the type and body.",
+        records),
     script!("frame.last-word", "LNK-14",
-        "A ping, a fault and pings behind it. Nothing comes after the target's Bye.", last_word),
+        "A ping, a violation and more pings. Nothing follows the target's Bye.", last_word),
     script!("frame.bye-said", "LNK-43",
-        "A critical type that nobody knows. Bye{PROTOCOL} is the last frame.", said_why),
+        "An unknown critical type. Bye{PROTOCOL} is the last frame.", said_why),
     script!("frame.bye-unknown", "LNK-41",
-        "Bye with a reason that nobody knows. The link ends as with one without a reason.",
+        "Bye with an unknown reason. The link ends as with one without a reason.",
         bye_unknown),
     script!("frame.refusal-unknown", "LNK-41",
-        "A refusal for a reason that nobody knows. The link goes on.", refusal_unknown),
+        "A refusal for an unknown reason. The link continues.", refusal_unknown),
     script!("frame.after-bye", "LNK-44",
-        "A letter right behind our Bye. The link ends, and the letter was not taken in.",
+        "A message directly after our Bye. The link ends, and the message is not stored.",
         after_bye),
     script!("frame.nonces", "LNK-47",
-        "Pings with the least and the largest nonces. Each Pong has the same.", nonces),
+        "Pings with the smallest and largest nonces. Each Pong echoes its nonce.", nonces),
     script!("frame.cut", "LNK-34",
-        "Frames of each class cut into two records at every byte. They are read as whole.",
+        "Frames of each class, split over two records at every offset. They are reassembled.",
         cut_frames),
     script!("record.cut", "LNK-26",
-        "A record that comes byte by byte, and one with 500 frames. Both are read.", cut_stream),
+        "A record that arrives byte by byte, and one with 500 frames. Both are read.", cut_stream),
     script!("link.five-seconds", "LNK-45",
-        "A connection that says nothing. It is closed after 5 s.", five_seconds, &[]).slow(),
+        "An idle connection. It is closed after 5 s.", five_seconds, &[]).slow(),
     script!("link.five-seconds-halfway", "LNK-45",
-        "A handshake after which we say nothing. The connection is closed after 5 s.",
+        "A handshake followed by silence. The connection is closed after 5 s.",
         five_seconds_halfway).slow(),
     script!("link.five-seconds-drip", "LIM-01",
-        "A connection that says a byte a second. It is closed after 5 s.",
+        "A connection that sends one byte per second. It is closed after 5 s.",
         five_seconds, &[0, 35, 1, 2, 3, 4, 5, 6, 7]).slow(),
     script!("link.silent", "LIM-03",
-        "A connection with bytes that are no whole first message. It is closed without a byte.",
+        "A connection with an incomplete first message. The target closes without sending \
+         anything.",
         five_seconds, &[2, 0]).slow(),
     script!("link.pinged", "LNK-46",
-        "A link on which nothing is sent. The target's Ping comes after 15 s.", pinged).slow(),
+        "An idle link. The target sends a Ping after 15 s.", pinged).slow(),
     script!("link.dead", "LNK-49",
-        "A link on which half a record comes, byte by byte. It ends after 45 s.", dead).slow(),
+        "A link on which half a record arrives, byte by byte. It ends after 45 s.", dead).slow(),
     script!("link.half-open-8", "LIM-02",
-        "20 handshakes of one address that stop halfway. At most 8 stay open.",
+        "20 handshakes from one address that stop halfway. At most 8 stay open.",
         half_open, 1, 20, 8).alone(),
     script!("link.half-open-64", "LIM-02",
-        "80 handshakes of ten addresses that stop halfway. At most 64 stay open.",
+        "80 handshakes from ten addresses that stop halfway. At most 64 stay open.",
         half_open, 10, 8, 64).alone(),
     script!("link.strangers-64", "LIM-05",
-        "70 strangers at once. At most 64 have a link; a contact has one, too.",
+        "70 strangers at once. At most 64 get a link; a contact still gets one.",
         at_once, None, 70, 64).alone(),
     script!("link.devices-8", "LIM-10",
         "11 devices of one contact at once. At most 8 have a link.",

@@ -53,11 +53,13 @@ async fn hidden(ctx: &mut Ctx) -> Judged {
     let found = finds_tag(ctx, &ada, &target).await?;
     check(found == Some(true), || "a contact's tag is not in message 2".to_owned())?;
     // The same profile, so the same identity.
-    let lacking = |error| Verdict::Fail(format!("it does not start again: {error}"));
+    let lacking = |error| Verdict::Fail(format!("cannot restart the target: {error}"));
     spawned.set(&json!({"visibility": "nobody"})).map_err(lacking)?;
     spawned.restart().await.map_err(lacking)?;
     let found = finds_tag(ctx, &ada, &target).await?;
-    check(found != Some(true), || "with visibility nobody contacts can recognise it".to_owned())
+    check(found != Some(true), || {
+        "with visibility nobody contacts can recognise the target".to_owned()
+    })
 }
 
 /// The target's dial to somebody with a tag, or without one.
@@ -70,7 +72,7 @@ async fn dialled(ctx: &mut Ctx, who: &Person, tag_for: Option<[u8; 32]>) -> Resu
         }
         Answered::Second(Ended::Closed, 0) => Ok(false),
         Answered::First(ended) | Answered::Second(ended, _) | Answered::Auth(ended) => {
-            Err(unserved(&format!("neither a link nor the end of one: {ended}"), &ended))
+            Err(unserved(&format!("the link neither came up nor ended: {ended}"), &ended))
         }
     }
 }
@@ -81,15 +83,15 @@ async fn shown_to_contacts(ctx: &mut Ctx) -> Judged {
     let target = identity(ctx, &ada).await?;
     let stranger = Person::stranger(&mut ctx.fresh);
     for (who, tag_for, what) in [
-        (&stranger, None, "to somebody without tags"),
+        (&stranger, None, "to a peer without tags"),
         (&stranger, Some(target), "to a stranger who knows its identity"),
         (&ben, None, "to a contact whose program has no tags"),
     ] {
         let shown = dialled(ctx, who, tag_for).await?;
-        check(!shown, || format!("with visibility contacts it shows itself {what}"))?;
+        check(!shown, || format!("with visibility contacts the target identifies itself {what}"))?;
     }
     check(dialled(ctx, &ben, Some(target)).await?, || {
-        "it does not show itself to a contact who lets it recognise them".to_owned()
+        "the target does not identify itself to a contact whose tag it can recognise".to_owned()
     })?;
     // Whose program has no tags hears the target's beacons, and dials.
     ctx.link(&Person::contact(2)).await.map(|_| ())
@@ -104,6 +106,6 @@ pub const SCRIPTS: &[Script] = &[
         "The same node with visibility everyone and then nobody. A contact finds no tag.",
         hidden).managed(),
     script!("discovery.shown-to-contacts", "DSC-39",
-        "Visibility contacts: the target dials beacons, and sends its Auth to a contact alone.",
+        "Visibility contacts: the target dials beacons, and sends its Auth only to a contact.",
         shown_to_contacts).managed(),
 ];

@@ -52,7 +52,7 @@ pub(super) async fn registered(ctx: &mut Ctx) -> Result<(Client, Owner), Verdict
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("an honest proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
     Ok((client, owner))
 }
 
@@ -215,19 +215,19 @@ async fn pull_order(ctx: &mut Ctx) -> Judged {
     for _ in 0..2 {
         // Nothing is acknowledged, so everything comes again.
         let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("an honest proof"))?;
+        let mut pulling = pulling.map_err(saw("a valid proof"))?;
         let mut last = 0;
         for bytes in &sent {
             let got = pulling.envelope().await.map_err(saw("a queued envelope"))?;
             check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
-            check(&got.envelope == bytes, || "another envelope, or other bytes".to_owned())?;
+            check(&got.envelope == bytes, || "a different envelope or different bytes".to_owned())?;
             last = got.seq;
         }
         let (live, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
         fate(&mut client, stamped(&owner, &live), Fate::Stored).await?;
         let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
         check(got.seq > last && got.envelope == live.bytes(), || {
-            "the live envelope is another or has no larger sequence".to_owned()
+            "the live envelope is a different one or its sequence is not higher".to_owned()
         })?;
         sent.push(live.bytes());
         pulling.close().await.map_err(saw("closing"))?;
@@ -238,7 +238,7 @@ async fn pull_order(ctx: &mut Ctx) -> Judged {
 async fn acknowledged(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     for _ in 0..2 {
         let got = pulling.envelope().await.map_err(saw("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
@@ -246,15 +246,14 @@ async fn acknowledged(ctx: &mut Ctx) -> Judged {
     let end = pulling.close().await.map_err(saw("closing"))?;
     check(end == Some(PullEndReason::Closed as i32), || format!("the stream ended with {end:?}"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got =
-        pulling.map_err(saw("an honest proof"))?.envelope().await.map_err(saw("the third"))?;
-    check(got.envelope == sent[2], || "an acknowledged envelope came again".to_owned())
+    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the third"))?;
+    check(got.envelope == sent[2], || "an acknowledged envelope arrived again".to_owned())
 }
 
 async fn wrong_ack(ctx: &mut Ctx, other_epoch: bool) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let mut last = 0;
     for _ in 0..3 {
         last = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
@@ -266,15 +265,14 @@ async fn wrong_ack(ctx: &mut Ctx, other_epoch: bool) -> Judged {
     }
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got =
-        pulling.map_err(saw("an honest proof"))?.envelope().await.map_err(saw("the first"))?;
+    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the first"))?;
     check(got.envelope == sent[0], || "a wrong acknowledgement released something".to_owned())
 }
 
 async fn superseded(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let older = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut older = older.map_err(saw("an honest proof"))?;
+    let mut older = older.map_err(saw("a valid proof"))?;
     let newer = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
     let _newer = newer.map_err(saw("a second proof"))?;
     match older.next().await.map_err(saw("the older stream"))? {
@@ -289,13 +287,13 @@ async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (_, owner, sent) = three(ctx).await?;
     let started = target.restart().await;
-    started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+    started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
     let mut client = Client::connect(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     for bytes in &sent {
         let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
-        check(&got.envelope == bytes, || "another envelope than was stored".to_owned())?;
+        check(&got.envelope == bytes, || "a different envelope than was stored".to_owned())?;
     }
     Ok(())
 }
@@ -312,7 +310,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-info.authority", "RLY-06",
         "GetInfo for elsewhere.example:443. FAILED_PRECONDITION.", info_authority),
     script!("relay-pull.signature", "RLY-31",
-        "One bit of a proof's signature. UNAUTHENTICATED.",
+        "One bit of a proof's signature is flipped. UNAUTHENTICATED.",
         proof_fault, P::Signature, Code::Unauthenticated),
     script!("relay-pull.challenge", "RLY-03",
         "A proof for another challenge. UNAUTHENTICATED.",
@@ -321,10 +319,11 @@ pub const SCRIPTS: &[Script] = &[
         "A proof for another relay. UNAUTHENTICATED.",
         proof_fault, P::OtherRelay, Code::Unauthenticated),
     script!("relay-pull.mailbox", "RLY-31",
-        "A proof by another key than the mailbox. UNAUTHENTICATED.",
+        "A proof by a key other than the mailbox. UNAUTHENTICATED.",
         proof_fault, P::OtherMailbox, Code::Unauthenticated),
     script!("relay-pull.small-order", "RLY-31",
-        "A mailbox of small order, with a signature that lenient verifiers take. UNAUTHENTICATED.",
+        "A mailbox of small order, with a signature that lenient verifiers accept. \
+         UNAUTHENTICATED.",
         proof_fault, P::SmallOrder, Code::Unauthenticated),
     script!("relay-pull.authority", "RLY-30",
         "A proof for elsewhere.example:443. FAILED_PRECONDITION.",
@@ -339,13 +338,14 @@ pub const SCRIPTS: &[Script] = &[
         "A nonce of 31 bytes. INVALID_ARGUMENT.",
         proof_fault, P::ShortNonce, Code::InvalidArgument),
     script!("relay-pull.ack-first", "RLY-29",
-        "An acknowledgement where the proof belongs. INVALID_ARGUMENT.",
+        "An acknowledgement instead of the proof. INVALID_ARGUMENT.",
         proof_fault, P::AckFirst, Code::InvalidArgument),
     script!("relay-pull.order", "RLY-37",
-        "Three envelopes, twice pulled, and a live one. In order and with rising sequence.",
+        "Three envelopes pulled twice, and a live one. They arrive in order, with increasing \
+         sequence.",
         pull_order),
     script!("relay-pull.acknowledged", "RLY-42",
-        "Two of three are acknowledged. Only the third comes again.", acknowledged),
+        "Two of three are acknowledged. Only the third arrives again.", acknowledged),
     script!("relay-pull.ack-ahead", "RLY-41",
         "An acknowledgement of a sequence that was not sent. INVALID_ARGUMENT, nothing released.",
         wrong_ack, false),
@@ -355,13 +355,13 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-pull.superseded", "RLY-34",
         "Two streams of one mailbox. The older ends with SUPERSEDED.", superseded),
     script!("relay-sync.duplicate", "RLY-15",
-        "An envelope twice. STORED, then DUPLICATE, each in a receipt that verifies.",
+        "The same envelope twice. STORED, then DUPLICATE, each in a receipt that verifies.",
         stored_and_duplicate),
     script!("relay-sync.malformed", "RLY-11",
-        "A byte behind an envelope. MALFORMED.",
+        "A trailing byte after an envelope. MALFORMED.",
         refused, |r, _, _| r.envelope.push(0), Malformed),
     script!("relay-sync.no-hour", "ENV-04",
-        "An expiry that is no whole hour. MALFORMED.",
+        "An expiry that is not a whole hour. MALFORMED.",
         refused, |r, mut e, _| { e.expires_at += 1; *r = plain(&e); }, Malformed),
     script!("relay-sync.malformed-nine", "RLY-11",
         "Eight malformed envelopes are answered; nine end the stream with INVALID_ARGUMENT.",
@@ -386,7 +386,7 @@ pub const SCRIPTS: &[Script] = &[
         "An envelope of 67,018 bytes. INVALID_ARGUMENT.",
         ended, |r| r.envelope = vec![1; 67_018]),
     script!("relay-sync.unregistered", "RLY-14",
-        "An envelope for a mailbox that nobody proved. NO_ROOM.", unregistered),
+        "An envelope for a mailbox that was never proved. NO_ROOM.", unregistered),
     script!("relay-sync.stamp-15", "IDN-08",
         "No room for strangers; a stamp that lacks its last byte. NO_ROOM; with it, stored.",
         stamp_formula, |owner, id| stamp(&owner.deposit_key, id)[..15].to_vec()),
@@ -398,13 +398,13 @@ pub const SCRIPTS: &[Script] = &[
             stamp.to_vec()
         }),
     script!("relay-sync.stamp-unkeyed", "CNV-09",
-        "No room for strangers; a stamp with the key before what is hashed. NO_ROOM; with the \
-         key as BLAKE2b's own, stored.",
+        "No room for strangers; a stamp hashed with the key as a prefix. NO_ROOM; with BLAKE2b's \
+         keyed mode, stored.",
         stamp_formula, |owner, id| {
             blake2b_256(&[&owner.deposit_key, &label("stamp"), id])[..16].to_vec()
         }),
     script!("relay-sync.strangers-64", "RLY-18",
-        "64 unstamped envelopes, a 65th, one with a stamp of another, and a stamped one. \
+        "64 unstamped envelopes, a 65th, one with another envelope's stamp, and a stamped one. \
          NO_ROOM for the 65th and the wrong stamp; the stamped one is stored.", strangers_64),
     script!("relay-purge.forgets", "RLY-44",
         "A purge key of the first of two envelopes. Only the second is pulled.", purge),
@@ -413,17 +413,17 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-purge.short", "RLY-43", "A key of 31 bytes. INVALID_ARGUMENT.",
         purge_refused, vec![vec![7; 31]]),
     script!("relay-card.kept", "RLY-49",
-        "A drop twice, then an older one. STORED, STORED, OLD; the first is what is read.",
+        "A drop twice, then an older one. STORED, STORED, OLD; reading returns the first.",
         drop_kept),
     script!("relay-card.unregistered", "RLY-48",
-        "A drop of a mailbox that nobody proved. UNREGISTERED.", drop_unregistered),
+        "A drop of a mailbox that was never proved. UNREGISTERED.", drop_unregistered),
     script!("relay-card.empty", "RLY-46", "An empty blob. INVALID_ARGUMENT.", drop_blob, 0),
     script!("relay-card.8193", "RLY-46", "A blob of 8,193 bytes. INVALID_ARGUMENT.",
         drop_blob, 8193),
     script!("relay-card.signature", "RLY-47",
         "A drop signed for another sequence. UNAUTHENTICATED.", drop_signature),
     script!("relay-card.none", "RLY-51",
-        "A mailbox without a drop and one that is not known. NOT_FOUND for both.", drop_none),
+        "A mailbox without a drop, and an unknown mailbox. NOT_FOUND for both.", drop_none),
     script!("relay-sync.kill-after-stored", "RLY-22",
         "SIGKILL right after three receipts. After the restart all three are pulled.",
         kill_after_stored).managed(),

@@ -44,7 +44,7 @@ async fn authenticates(ctx: &mut Ctx) -> Judged {
     let check_offers = |asked: &[Asked]| {
         let mut offers = asked.iter().filter(|asked| has_offered(asked));
         check(offers.all(|asked| asked.methods.contains(&2)), || {
-            "it does not offer Tor username/password authentication".to_owned()
+            "the target does not offer Tor username/password authentication".to_owned()
         })
     };
     check_offers(&socks.wait(PATIENCE, |asked| asked.iter().any(has_offered)).await)?;
@@ -56,16 +56,16 @@ async fn text(ctx: &mut Ctx) -> Judged {
     let (_, asked) = used(ctx, Manner::Tor).await?;
     let streams = asked.iter().filter(|asked| asked.command.is_some());
     check(streams.clone().all(|asked| asked.address_type == 3), || {
-        "it gives Tor an address that is no text".to_owned()
+        "the target gives Tor an address that is not a host name".to_owned()
     })
 }
 
 async fn long_reply(ctx: &mut Ctx) -> Judged {
     let (relay, socks, _target) = start(ctx, Manner::LongReplies).await?;
     let proofs = relay.wait(1, PATIENCE, proof).await;
-    check(socks.asked().iter().any(Asked::connects), || "it asks for no stream".to_owned())
-        .map_err(|_| Verdict::Inconclusive("it asks for no stream".to_owned()))?;
-    check(!proofs.is_empty(), || "a reply of 22 bytes is not read as a whole".to_owned())
+    check(socks.asked().iter().any(Asked::connects), || "the target requests no stream".to_owned())
+        .map_err(|_| Verdict::Inconclusive("the target requests no stream".to_owned()))?;
+    check(!proofs.is_empty(), || "a reply of 22 bytes is not read completely".to_owned())
 }
 
 /// Nothing is used of what is no Tor: the port is open, and that says nothing.
@@ -73,18 +73,18 @@ async fn no_tor(ctx: &mut Ctx, manner: Manner) -> Judged {
     let (relay, socks, _target) = start(ctx, manner).await?;
     let asked = socks.wait(PATIENCE, |asked| !asked.is_empty()).await;
     if asked.is_empty() {
-        return Err(Verdict::Inconclusive("the port of the settings is not tried".to_owned()));
+        return Err(Verdict::Inconclusive("the configured port is not tried".to_owned()));
     }
     let asked = socks.wait(NEVER, |asked| asked.iter().any(Asked::connects)).await;
     check(!asked.iter().any(Asked::connects), || {
-        "it takes for Tor what is none, and sends streams there".to_owned()
+        "the target mistakes another proxy for Tor and sends streams to it".to_owned()
     })?;
     let has_requested = asked.iter().any(|asked| asked.command.is_some());
     check(manner != Manner::NoPassword || !has_requested, || {
-        "it sends a request to a proxy that selected \"no authentication\"".to_owned()
+        "the target sends a request to a proxy that selected \"no authentication\"".to_owned()
     })?;
     check(relay.calls(|call| Some(call.clone())).is_empty(), || {
-        "it reaches the relay without Tor".to_owned()
+        "the target reaches the relay without Tor".to_owned()
     })
 }
 
@@ -100,7 +100,7 @@ async fn two_mailboxes(relay: &Served) -> Result<[[u8; 32]; 2], Verdict> {
             break;
         }
     }
-    Err(Verdict::Inconclusive("it does not fetch for two mailboxes".to_owned()))
+    Err(Verdict::Inconclusive("the target does not fetch for two mailboxes".to_owned()))
 }
 
 /// The streams on which a mailbox is named.
@@ -139,11 +139,13 @@ async fn cut(ctx: &mut Ctx) -> Judged {
     };
     let proofs = relay.wait(before + 1, PATIENCE, of_both).await;
     if !again(&proofs, one) && !again(&proofs, other) {
-        return Err(Verdict::Inconclusive("what was cut does not come again".to_owned()));
+        return Err(Verdict::Inconclusive(
+            "the connection that was cut is not reopened".to_owned(),
+        ));
     }
     let proofs = relay.wait(before + 2, NEVER, of_both).await;
     check(!again(&proofs, other), || {
-        "the loss of one mailbox's connection ends another's: whoever cuts sees whose they are"
+        "cutting one mailbox's connection ends another's, which lets an observer link them"
             .to_owned()
     })
 }
@@ -157,7 +159,7 @@ async fn authority(ctx: &mut Ctx) -> Judged {
     };
     let (_, named) = relay.first("no mailbox is proved through Tor", PATIENCE, of).await?;
     check(named == Socks::authority().bytes(), || {
-        "a mailbox is proved to another authority than the onion service".to_owned()
+        "a mailbox is proved to an authority other than the onion service".to_owned()
     })
 }
 
@@ -165,27 +167,30 @@ async fn authority(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("tor.methods", "TOR-16",
-        "Safety on, and Tor's port is the suite's: with each connection the target offers \
+        "Safety is on, and the suite acts as Tor. On each connection the target offers \
          username/password authentication.", authenticates).managed(),
     script!("tor.names", "TOR-03",
-        "The same: what it wants to reach it says as text.", text).managed(),
+        "Safety is on, and the suite acts as Tor. The target sends destinations as host names.",
+        text).managed(),
     script!("tor.long-reply", "TOR-22",
         "Tor answers with 22 bytes, as over a Unix socket; the relay behind it is used.",
         long_reply).managed(),
     script!("tor.no-password", "TOR-24",
-        "At Tor's port is a proxy that wants no password. No request is sent, and the relay \
-         is not reached in another way.", no_tor, Manner::NoPassword).managed().slow(),
+        "A proxy without authentication listens on Tor's port. No request is sent, and the \
+         relay is not reached in another way.", no_tor, Manner::NoPassword).managed().slow(),
     script!("tor.other-proxy", "TOR-25",
-        "The same with a proxy that takes passwords and does not know Tor's own command.",
+        "A proxy that accepts passwords but lacks Tor's own command listens on Tor's port. No \
+         stream is requested.",
         no_tor, Manner::OtherProxy).managed().slow(),
     script!("tor.open-port", "TOR-25",
-        "The same with a port that is open and says nothing.",
+        "A silent service listens on Tor's port. No stream is requested.",
         no_tor, Manner::Silent).managed().slow(),
     script!("tor.apart", "TOR-18",
-        "The target fetches for two mailboxes at one relay: never with the same password.",
+        "The target fetches two mailboxes from one relay. They never share a password.",
         apart).managed(),
     script!("tor.cut", "TOR-56",
-        "The same, and the connection of one mailbox is cut: that of the other stays.",
+        "The target fetches two mailboxes, and the connection of one is cut. The other stays \
+         open.",
         cut).managed().slow(),
     script!("tor.authority", "TOR-39",
         "A relay behind an onion service: pull proofs name that service.", authority).managed(),

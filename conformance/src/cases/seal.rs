@@ -25,14 +25,14 @@ async fn receipt(ctx: &mut Ctx, number: usize) -> Result<(Envelope, Opened), Ver
 
 async fn opens(ctx: &mut Ctx) -> Judged {
     let (envelope, _) = receipt(ctx, 0).await?;
-    check(envelope.suite == 1, || format!("it opens, and its suite is {}", envelope.suite))
+    check(envelope.suite == 1, || format!("the receipt opens, but its suite is {}", envelope.suite))
 }
 
 async fn bucket(ctx: &mut Ctx) -> Judged {
     let (envelope, opened) = receipt(ctx, 1).await?;
     let least = plaintext(&opened.purge_key, &opened.signed_bytes, &opened.signature).len();
     let has = envelope.sealed.len() - SEALED_OVERHEAD;
-    check(has == least, || format!("a plaintext of {has} bytes where {least} hold it"))
+    check(has == least, || format!("a plaintext of {has} bytes where {least} would fit"))
 }
 
 /// Any bytes are fields of some value: those that are known beforehand have to be in their places.
@@ -43,7 +43,7 @@ async fn layout(ctx: &mut Ctx) -> Judged {
     check(device, || "the device_id is not that of the target".to_owned())?;
     let sent_at = opened.signed.sent_at;
     check(sent_at.abs_diff(ctx.now()) < 24 * HOUR_MS, || {
-        format!("it was written now, and its sent_at is {sent_at}")
+        format!("the message was just written, but its sent_at is {sent_at}")
     })
 }
 
@@ -66,15 +66,17 @@ async fn signature(ctx: &mut Ctx) -> Judged {
 async fn fresh(ctx: &mut Ctx) -> Judged {
     let (first, one) = receipt(ctx, 5).await?;
     let (second, other) = receipt(ctx, 5).await?;
-    check(one.signed_bytes != other.signed_bytes, || "one receipt came twice".to_owned())?;
-    check(first.purge_hash != second.purge_hash, || "one purge key for two".to_owned())?;
-    check(first.sealed[..1120] != second.sealed[..1120], || "one encapsulation for two".to_owned())
+    check(one.signed_bytes != other.signed_bytes, || "one receipt arrived twice".to_owned())?;
+    check(first.purge_hash != second.purge_hash, || "two receipts share a purge key".to_owned())?;
+    check(first.sealed[..1120] != second.sealed[..1120], || {
+        "two receipts share an encapsulation".to_owned()
+    })
 }
 
 async fn nonces(ctx: &mut Ctx) -> Judged {
     let (_, one) = receipt(ctx, 6).await?;
     let (_, other) = receipt(ctx, 6).await?;
-    check(one.signed.nonce != other.signed.nonce, || "one nonce for two messages".to_owned())
+    check(one.signed.nonce != other.signed.nonce, || "two messages share a nonce".to_owned())
 }
 
 async fn key(ctx: &mut Ctx) -> Judged {
@@ -89,9 +91,9 @@ async fn names(ctx: &mut Ctx, number: usize, hash: bool) -> Judged {
     let id = letter.signed.message_id();
     let Body::Receipt(entries) = &opened.body else { return Ok(()) };
     let entry = entries.iter().find(|entry| entry.message_id == id);
-    let entry = entry.ok_or_else(|| Verdict::Fail("the message_id is another".to_owned()))?;
+    let entry = entry.ok_or_else(|| Verdict::Fail("wrong message_id".to_owned()))?;
     check(!hash || entry.signed_hash == signed_hash(&letter.signed.bytes()), || {
-        "the signed_hash is another".to_owned()
+        "wrong signed_hash".to_owned()
     })
 }
 
@@ -99,28 +101,29 @@ async fn window(ctx: &mut Ctx) -> Judged {
     let card = Session::open(ctx, Person::contact(8)).await?.card;
     let longest = card.sealing.iter().map(|key| key.not_after - key.not_before).max();
     check(longest.is_some_and(|longest| longest <= WINDOW_MAX_MS), || {
-        format!("a sealing key for {longest:?} ms")
+        format!("a sealing key valid for {longest:?} ms")
     })
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
-    script!("seal.sent-opens", "SEA-01", "A receipt of the target opens by suite 1.", opens),
+    script!("seal.sent-opens", "SEA-01", "The target's receipt opens with suite 1.", opens),
     script!("seal.sent-bucket", "SEA-06",
-        "A receipt's plaintext has the smallest bucket that holds it.", bucket),
+        "A receipt's plaintext uses the smallest bucket that fits.", bucket),
     script!("seal.sent-layout", "SEA-07",
-        "The device and the time of a receipt stand in their places.", layout),
-    script!("seal.sent-audience", "SEA-08", "A receipt is for the identity it goes to.", audience),
+        "A receipt has the right device id and timestamp.", layout),
+    script!("seal.sent-audience", "SEA-08",
+        "A receipt's audience is its recipient's identity.", audience),
     script!("seal.sent-signature", "SEA-10", "The target's identity signed a receipt.", signature),
     script!("seal.sent-fresh", "SEA-03",
-        "Two receipts have two purge keys and two encapsulations.", fresh),
-    script!("seal.sent-nonce", "SEA-09", "Two receipts have two nonces.", nonces),
+        "Two receipts have different purge keys and encapsulations.", fresh),
+    script!("seal.sent-nonce", "SEA-09", "Two receipts have different nonces.", nonces),
     script!("seal.sent-key", "ENV-05", "A receipt names the key that it is sealed to.", key),
     script!("seal.message-id", "SEA-11",
-        "A receipt names the text by the id that follows from its signed bytes.", names, 9, false),
+        "A receipt names the text by the id derived from its signed bytes.", names, 9, false),
     script!("seal.signed-hash", "SEA-12",
         "A receipt has the hash of all signed bytes of the text.", names, 10, true),
     script!("seal.own-window", "SEA-39",
-        "The target's sealing keys are good for 28 days at most.", window),
+        "The target's sealing keys are valid for at most 28 days.", window),
 ];

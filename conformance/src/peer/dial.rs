@@ -209,7 +209,9 @@ pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>
     }
     if is(D::Budget) {
         let length = (UNAUTHENTICATED_MAX + 1 - handshake - 2) as u16;
-        return link.write(&length.to_be_bytes(), "a record's length: 2,049 in all").await;
+        return link
+            .write(&length.to_be_bytes(), "a record length prefix: 2,049 bytes in total")
+            .await;
     }
     if is(D::RecordEmpty) {
         let record = link.record(&[]);

@@ -27,8 +27,8 @@ impl std::fmt::Display for Ended {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Closed => f.write_str("the target closed the connection"),
-            Self::TimedOut => f.write_str("nothing came within the deadline"),
-            Self::Broken(refused) => write!(f, "the target sent what is not allowed: {refused}"),
+            Self::TimedOut => f.write_str("nothing arrived before the deadline"),
+            Self::Broken(refused) => write!(f, "the target sent invalid data: {refused}"),
         }
     }
 }
@@ -109,7 +109,7 @@ impl Link {
         let step = if self.each_byte { 1 } else { bytes.len().max(1) };
         for chunk in bytes.chunks(step) {
             if let Err(error) = self.stream.write_all(chunk).await {
-                self.log.add(Direction::Note, format!("writing failed: {error}"), &[]);
+                self.log.add(Direction::Note, format!("write failed: {error}"), &[]);
                 return;
             }
         }

@@ -77,7 +77,7 @@ impl Log {
             return;
         }
         if count == LINES_MAX {
-            let (direction, what) = (Direction::Note, "what follows is not kept".to_owned());
+            let (direction, what) = (Direction::Note, "the rest is not recorded".to_owned());
             entries.push(Entry { at, direction, what, bytes: Vec::new() });
             return;
         }

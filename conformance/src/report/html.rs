@@ -94,7 +94,7 @@ fn filters(page: &mut String, report: &Report) {
     let count = |pick: fn(&Outcome) -> bool| report.outcomes.iter().filter(|o| pick(o)).count();
     let rows = [
         ("all", "all", count(|_| true)),
-        ("look", "to look at", count(|o| notable(&o.verdict))),
+        ("look", "needs attention", count(|o| notable(&o.verdict))),
         ("pass", "passed", count(|o| o.verdict == Verdict::Pass)),
         ("not-tested", "not tested", count(|o| matches!(o.verdict, Verdict::NotTested(_)))),
     ];
@@ -164,7 +164,7 @@ fn case(page: &mut String, report: &Report, outcome: &Outcome) {
             ),
         );
     }
-    put(page, format_args!("<p><b>The case.</b> {}</p>\n", escaped(case.about)));
+    put(page, format_args!("<p><b>Description:</b> {}</p>\n", escaped(case.about)));
     if !verdict.detail().is_empty() {
         let detail = escaped(verdict.detail());
         put(page, format_args!("<p class=\"detail\"><b>{}.</b> {detail}</p>\n", verdict.word()));
@@ -206,7 +206,7 @@ fn timeline(page: &mut String, transcript: &[Entry], bounds: &Bounds) {
     let left_out = transcript.len().saturating_sub(bounds.entries);
     page.push_str("<ol class=\"wire\">\n");
     if left_out > 0 {
-        put(page, format_args!("<li class=\"note\">{left_out} earlier lines are left out</li>\n"));
+        put(page, format_args!("<li class=\"note\">{left_out} earlier lines omitted</li>\n"));
     }
     for entry in &transcript[left_out..] {
         let (class, arrow) = match entry.direction {

@@ -124,19 +124,19 @@ impl Bench {
         let found = if let Some(group) = self.options.features.lacks(&case) {
             Verdict::Unsupported(format!("the features file says that {group} is absent"))
         } else if case.profile > self.options.profile {
-            Verdict::NotTested(format!("it needs the profile {}", case.profile.word()))
+            Verdict::NotTested(format!("needs the profile {}", case.profile.word()))
         } else if case.slow && !self.options.slow {
-            Verdict::NotTested("it waits more than 5 s: see --slow".to_owned())
+            Verdict::NotTested("waits more than 5 s: see --slow".to_owned())
         } else {
             let most = if case.slow { SLOW_MAX } else { CASE_MAX };
             let log = ctx.log.clone();
             let running = CASE_LOG.scope(log, timeout(most, run_case(&mut ctx, &case)));
-            let late = |_| Verdict::Inconclusive(format!("it did not end within {most:?}"));
+            let late = |_| Verdict::Inconclusive(format!("timed out after {most:?}"));
             running.await.unwrap_or_else(late)
         };
         let found = match (found, &self.invented) {
             (Verdict::Unsupported(text), Some(invented)) => {
-                Verdict::Fail(format!("{text}; that is not believed: {invented}"))
+                Verdict::Fail(format!("{text}; this claim is not trusted: {invented}"))
             }
             (found, _) => found,
         };

@@ -12,15 +12,15 @@ pub fn read(datagram: &[u8]) -> Taken<v1::Beacon> {
     if datagram.len() > 64 {
         return Err(decode("DSC-02: more than 64 bytes"));
     }
-    let beacon = v1::Beacon::decode(datagram).map_err(|_| decode("DSC-02: no protobuf"))?;
+    let beacon = v1::Beacon::decode(datagram).map_err(|_| decode("DSC-02: invalid protobuf"))?;
     if beacon.version == 0 {
         return Err(rule("DSC-03: version 0"));
     }
     if !(1024..=65_535).contains(&beacon.port) {
-        return Err(rule("DSC-03: the port"));
+        return Err(rule("DSC-03: invalid port"));
     }
     if beacon.instance_id.len() != 16 {
-        return Err(rule("DSC-03: the instance id"));
+        return Err(rule("DSC-03: invalid instance id"));
     }
     Ok(beacon)
 }

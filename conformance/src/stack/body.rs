@@ -74,7 +74,7 @@ impl Body {
             if (1..=8128).contains(&bytes.len()) {
                 Ok(bytes.to_vec())
             } else {
-                Err(decode("SEA-34: the length of the card"))
+                Err(decode("SEA-34: invalid card length"))
             }
         };
         let mut reader = Reader::new(bytes);
@@ -93,7 +93,7 @@ impl Body {
                     return Err(rule("SEA-31: no entry"));
                 }
                 if entries.iter().any(|entry| !(1..=2).contains(&entry.kind)) {
-                    return Err(rule("SEA-32: the kind of an entry"));
+                    return Err(rule("SEA-32: invalid entry kind"));
                 }
                 Self::Receipt(entries)
             }

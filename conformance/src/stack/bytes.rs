@@ -22,7 +22,7 @@ impl<'a> Reader<'a> {
     /// `decode` when there are fewer.
     pub fn take(&mut self, length: usize) -> Taken<&'a [u8]> {
         let (head, rest) =
-            self.rest.split_at_checked(length).ok_or_else(|| decode("the bytes end early"))?;
+            self.rest.split_at_checked(length).ok_or_else(|| decode("unexpected end of input"))?;
         self.rest = rest;
         Ok(head)
     }
@@ -94,7 +94,7 @@ impl<'a> Reader<'a> {
     /// # Errors
     /// `decode` when something does.
     pub fn end(&self) -> Taken<()> {
-        if self.rest.is_empty() { Ok(()) } else { Err(decode("bytes stand behind the end")) }
+        if self.rest.is_empty() { Ok(()) } else { Err(decode("trailing bytes")) }
     }
 }
 

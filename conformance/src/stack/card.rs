@@ -138,16 +138,16 @@ impl Card {
 
     fn read_layout(bytes: &[u8]) -> Taken<(Self, &[u8], [u8; 64])> {
         if bytes.len() > CARD_MAX {
-            return Err(decode("IDN-27: the length of the card"));
+            return Err(decode("IDN-27: invalid card length"));
         }
         let mut reader = Reader::new(bytes);
         let layout = reader.u8()?;
         if layout != 1 {
-            return Err(decode("IDN-28: the layout"));
+            return Err(decode("IDN-28: unknown layout"));
         }
         let kind = reader.u8()?;
         if kind > 1 {
-            return Err(decode("IDN-29: the kind"));
+            return Err(decode("IDN-29: unknown kind"));
         }
         let identity = reader.array()?;
         let device_id = reader.array()?;
@@ -191,19 +191,19 @@ impl Card {
             relay.check_key()?;
         }
         if name.chars().any(hidden) {
-            return Err(rule("IDN-36: a character in the name"));
+            return Err(rule("IDN-36: forbidden character in the name"));
         }
         for key in &self.sealing {
             if key.not_before >= key.not_after {
-                return Err(rule("IDN-37: the window is empty"));
+                return Err(rule("IDN-37: the validity window is empty"));
             }
             if key.not_after - key.not_before > WINDOW_MAX_MS {
-                return Err(rule("IDN-38: the window is too long"));
+                return Err(rule("IDN-38: the validity window is too long"));
             }
         }
         let has = |kind| self.mailboxes.iter().any(|entry| entry.kind == kind);
         if self.kind == 0 && has(1) {
-            return Err(rule("IDN-39: an intro card shows a contact mailbox"));
+            return Err(rule("IDN-39: an intro card contains a contact mailbox"));
         }
         if !has(0) || (self.kind == 1 && !has(1)) {
             return Err(rule("IDN-40: a mailbox is missing"));
@@ -211,7 +211,7 @@ impl Card {
         let mut keys: Vec<_> = self.mailboxes.iter().map(|entry| entry.mailbox).collect();
         keys.sort_unstable();
         if keys.windows(2).any(|pair| pair[0] == pair[1]) {
-            return Err(rule("IDN-41: a mailbox stands twice"));
+            return Err(rule("IDN-41: duplicate mailbox"));
         }
         Ok(())
     }
@@ -260,7 +260,7 @@ fn read_mailboxes(reader: &mut Reader<'_>) -> Taken<Vec<MailboxEntry>> {
     for _ in 0..count {
         let kind = reader.u8()?;
         if kind > 1 {
-            return Err(decode("IDN-32: the kind of a mailbox"));
+            return Err(decode("IDN-32: invalid mailbox kind"));
         }
         let device_id = reader.array()?;
         let mailbox = reader.array()?;
@@ -285,7 +285,7 @@ fn read_contact(reader: &mut Reader<'_>) -> Taken<ContactPart> {
             }
             Some(OnionEntry { onion, port, client_auth: reader.array()? })
         }
-        _ => return Err(decode("IDN-33: the onion flag")),
+        _ => return Err(decode("IDN-33: invalid onion flag")),
     };
     Ok(ContactPart { deposit_key, read_key, relays, onion })
 }

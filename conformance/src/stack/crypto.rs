@@ -94,7 +94,7 @@ pub fn valid_key(bytes: &[u8; 32]) -> Taken<VerifyingKey> {
     if !below_p(bytes) {
         return Err(rule("CNV-10: the key is not canonical"));
     }
-    let key = VerifyingKey::from_bytes(bytes).map_err(|_| rule("CNV-10: no point"))?;
+    let key = VerifyingKey::from_bytes(bytes).map_err(|_| rule("CNV-10: not a curve point"))?;
     // Where x is 0 the point has small order, so the sign bit needs no look of its own.
     if key.is_weak() {
         return Err(rule("CNV-11: the key has small order"));
@@ -107,7 +107,7 @@ pub fn valid_key(bytes: &[u8; 32]) -> Taken<VerifyingKey> {
 /// # Errors
 /// `signature` when the signature, or the key in this place, does not hold.
 pub fn verify(key: &[u8; 32], purpose: &str, parts: &[&[u8]], signature: &[u8; 64]) -> Taken<()> {
-    let fault = unsigned("CNV-10 to CNV-15: the signature does not hold");
+    let fault = unsigned("CNV-10 to CNV-15: invalid signature");
     let key = valid_key(key).map_err(|_| fault)?;
     let mut message = label(purpose);
     parts.iter().for_each(|part| message.extend_from_slice(part));

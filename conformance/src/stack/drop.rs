@@ -33,17 +33,17 @@ pub fn seal(
 /// `decode`, `seal` or `rule`.
 pub fn open(read_key: &[u8; 32], mailbox: &[u8; 32], seq: u64, blob: &[u8]) -> Taken<Vec<u8>> {
     if !SIZES.contains(&blob.len()) {
-        return Err(decode("RLY-54: the length of the blob"));
+        return Err(decode("RLY-54: invalid blob length"));
     }
     if blob[0] != 1 {
-        return Err(decode("RLY-54: the layout of the blob"));
+        return Err(decode("RLY-54: unknown blob layout"));
     }
     let nonce = blob[1..25].try_into().expect("24 bytes");
     let plain = xaead_open(read_key, nonce, &aad(mailbox, seq), &blob[25..])?;
     let length = usize::from(u16::from_be_bytes([plain[0], plain[1]]));
     let rest = &plain[2..];
     let (card, padding) =
-        rest.split_at_checked(length).ok_or_else(|| decode("RLY-54: the card's length"))?;
+        rest.split_at_checked(length).ok_or_else(|| decode("RLY-54: invalid card length"))?;
     if padding.iter().any(|byte| *byte != 0) {
         return Err(rule("RLY-54: padding"));
     }

@@ -64,7 +64,7 @@ impl Envelope {
         let mut reader = Reader::new(bytes);
         let layout = reader.u8()?;
         if layout != 1 {
-            return Err(decode("ENV-02: the layout is not known"));
+            return Err(decode("ENV-02: unknown layout"));
         }
         let suite = reader.u16()?;
         let mailbox = reader.array()?;
@@ -77,13 +77,13 @@ impl Envelope {
         let sealed = reader.take(length)?.to_vec();
         reader.end()?;
         if !expires_at.is_multiple_of(HOUR_MS) {
-            return Err(rule("ENV-04: no whole hour"));
+            return Err(rule("ENV-04: not a whole hour"));
         }
         if sealed.is_empty() {
-            return Err(rule("ENV-09: nothing sealed"));
+            return Err(rule("ENV-09: the sealed part is empty"));
         }
         if suite == 1 && !BUCKETS.contains(&sealed.len().wrapping_sub(SEAL_OVERHEAD)) {
-            return Err(rule("ENV-08: no bucket of suite 1"));
+            return Err(rule("ENV-08: not a bucket size of suite 1"));
         }
         Ok(Self { layout, suite, mailbox, key_id, expires_at, purge_hash, ext, sealed })
     }

@@ -117,7 +117,7 @@ impl Frames {
             let Some(head) = self.stream.first_chunk::<4>() else { return Ok(None) };
             let length = u32::from_be_bytes(*head) as usize;
             if !(2..=FRAME_MAX).contains(&length) {
-                return Err(decode("LNK-34: the length of a frame"));
+                return Err(decode("LNK-34: invalid frame length"));
             }
             let Some(kind) = self.stream.get(4..6) else { return Ok(None) };
             let kind = u16::from_be_bytes([kind[0], kind[1]]);
@@ -127,7 +127,7 @@ impl Frames {
                     return Err(rule("LNK-35: an unknown critical type"));
                 }
                 if self.unknown + length + 4 > UNKNOWN_MAX {
-                    return Err(rule("LNK-37: too much of unknown types"));
+                    return Err(rule("LNK-37: too much data of unknown types"));
                 }
             }
             if self.stream.len() < 4 + length {
@@ -154,7 +154,7 @@ fn message<M: Message + Default>(body: &[u8]) -> Taken<M> {
 /// # Errors
 /// `decode` or `rule`, by LNK-38, LNK-39, LNK-42.
 pub fn parse(kind: FrameType, body: &[u8]) -> Taken<Frame> {
-    let fits = |fine: bool| if fine { Ok(()) } else { Err(rule("LNK-39: a field of a frame")) };
+    let fits = |fine: bool| if fine { Ok(()) } else { Err(rule("LNK-39: invalid frame field")) };
     let ids = |list: &[Vec<u8>]| {
         fits((1..=256).contains(&list.len()) && list.iter().all(|id| id.len() == 32))
     };
@@ -199,7 +199,7 @@ pub fn parse(kind: FrameType, body: &[u8]) -> Taken<Frame> {
             let m: v1::Ack = message(body)?;
             fits(m.id.len() == 32)?;
             if !(1..=3).contains(&m.result) {
-                return Err(rule("LNK-42: the result of an Ack"));
+                return Err(rule("LNK-42: invalid Ack result"));
             }
             if m.reason != 0 && m.result != v1::AckResult::Refused as i32 {
                 return Err(rule("LNK-42: a reason without a refusal"));

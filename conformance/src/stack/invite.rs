@@ -57,12 +57,12 @@ impl Invite {
     /// `decode` or `rule`.
     pub fn read_text(text: &str) -> Taken<Self> {
         if text.len() > 4096 {
-            return Err(decode("IDN-15: the length of the text"));
+            return Err(decode("IDN-15: invalid text length"));
         }
         let text: String = text.chars().filter(|c| !c.is_whitespace()).collect();
         let scheme = text.get(..5).filter(|scheme| scheme.eq_ignore_ascii_case("mesh:"));
         if scheme.is_none() {
-            return Err(decode("IDN-16: no mesh: in front"));
+            return Err(decode("IDN-16: missing mesh: prefix"));
         }
         let letters = text[5..].to_ascii_uppercase();
         let bytes =
@@ -78,15 +78,15 @@ impl Invite {
         let (content, sum) =
             bytes.split_last_chunk::<4>().ok_or_else(|| decode("IDN-18: no checksum"))?;
         if hash("invite-sum", &[content])[..4] != *sum {
-            return Err(decode("IDN-18: the checksum"));
+            return Err(decode("IDN-18: wrong checksum"));
         }
         let mut reader = Reader::new(content);
         let layout = reader.u8()?;
         if layout > 1 {
-            return Err(decode("IDN-19: the layout"));
+            return Err(decode("IDN-19: unknown layout"));
         }
         if bytes.len() > 250 {
-            return Err(decode("IDN-20: the length"));
+            return Err(decode("IDN-20: invalid length"));
         }
         let identity = reader.array()?;
         valid_key(&identity)?;

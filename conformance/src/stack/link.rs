@@ -116,7 +116,7 @@ impl End {
         let length = usize::from(u16::from_be_bytes(*length));
         match self.state {
             State::First(_) | State::Second(_) if !(1..=512).contains(&length) => {
-                return Err(rule("LNK-15: the length of a handshake message"));
+                return Err(rule("LNK-15: invalid handshake message length"));
             }
             State::Auth | State::Up if length < 17 => {
                 return Err(rule("LNK-25: a record without plaintext"));
@@ -157,7 +157,7 @@ impl End {
                 is_one |= tags::is_in(&payload, &tags::tag(&pair, shares));
             }
             if !is_one {
-                return Err(Refused { class: Class::Policy, why: "DSC-39: no contact" });
+                return Err(Refused { class: Class::Policy, why: "DSC-39: not a contact" });
             }
         }
         self.lists[1] = payload;
@@ -233,16 +233,19 @@ impl End {
             return Err(fault);
         };
         let identity = auth.identity.as_slice().try_into().expect("its length was checked");
-        super::crypto::valid_key(&identity).map_err(|_| rule("LNK-28: the identity"))?;
+        super::crypto::valid_key(&identity).map_err(|_| rule("LNK-28: invalid identity"))?;
         let signature = auth.signature.as_slice().try_into().expect("its length was checked");
         self.signed_auth(self.role.other(), &auth).verify(&signature)?;
         if auth.version != u32::from(self.version) {
-            return Err(rule("LNK-30: the version"));
+            return Err(rule("LNK-30: wrong version"));
         }
         if identity == super::crypto::public(&self.who.identity_seed)
             && auth.instance_id == self.who.instance_id
         {
-            return Err(Refused { class: Class::Policy, why: "LNK-31: the node itself" });
+            return Err(Refused {
+                class: Class::Policy,
+                why: "LNK-31: the peer has our own identity",
+            });
         }
         self.peer = Some(identity);
         if self.role == Role::Initiator {

@@ -149,7 +149,7 @@ impl Handshake {
     pub fn read_first(&mut self, message: &[u8]) -> Taken<Vec<u8>> {
         let (share, payload) = split_share(message)?;
         if x25519(&self.secret, &share) == [0; 32] {
-            return Err(rule("LNK-18: a share of low order"));
+            return Err(rule("LNK-18: a low-order share"));
         }
         self.first_share = share;
         self.mix(&share);
@@ -183,7 +183,7 @@ impl Handshake {
         let (share, body) = split_share(message)?;
         let shared = x25519(&self.secret, &share);
         if shared == [0; 32] {
-            return Err(rule("LNK-18: a share of low order"));
+            return Err(rule("LNK-18: a low-order share"));
         }
         self.mix(&share);
         let (ck, k) = hkdf(&self.ck, &shared);
@@ -206,7 +206,7 @@ impl Handshake {
 
 fn split_share(message: &[u8]) -> Taken<([u8; 32], &[u8])> {
     let (share, rest) =
-        message.split_first_chunk::<32>().ok_or_else(|| rule("LNK-19: no room for a share"))?;
+        message.split_first_chunk::<32>().ok_or_else(|| rule("LNK-19: too short for a share"))?;
     if share[31] & 0x80 != 0 || !super::crypto::below_p(share) {
         return Err(rule("LNK-17: the share is not canonical"));
     }
@@ -226,7 +226,7 @@ pub fn version_list(versions: &[u16]) -> Vec<u8> {
 /// # Errors
 /// `rule` by LNK-21.
 pub fn versions_in(payload: &[u8]) -> Taken<Vec<u16>> {
-    let fault = rule("LNK-21: the version list");
+    let fault = rule("LNK-21: invalid version list");
     let (&count, rest) = payload.split_first().ok_or(fault)?;
     if count == 0 || count > 16 {
         return Err(fault);

@@ -100,7 +100,7 @@ pub fn check_stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32], bytes: &[u8])
     if bytes == stamp(deposit_key, envelope_id) {
         return Ok(());
     }
-    Err(unsigned("IDN-08: not the stamp"))
+    Err(unsigned("IDN-08: wrong stamp"))
 }
 
 /// What two people read to each other (IDN-10).

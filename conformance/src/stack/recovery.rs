@@ -30,7 +30,7 @@ pub fn read_code(text: &str) -> Taken<[u8; 16]> {
     let bytes: [u8; 20] = bytes.try_into().map_err(|_| decode("IDN-55: no 32 characters"))?;
     let (code, sum) = bytes.split_first_chunk::<16>().expect("20 bytes");
     if hash("recovery-sum", &[code])[..4] != *sum {
-        return Err(decode("IDN-55: another checksum"));
+        return Err(decode("IDN-55: wrong checksum"));
     }
     Ok(*code)
 }
@@ -104,7 +104,7 @@ impl Statement {
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let mut reader = Reader::new(bytes);
         if reader.u8()? != 1 {
-            return Err(decode("IDN-57: the layout"));
+            return Err(decode("IDN-57: unknown layout"));
         }
         let (identity, heir) = (reader.array()?, reader.array()?);
         let (heir_recovery, key, signature) = (reader.array()?, reader.array()?, reader.array()?);
@@ -115,10 +115,10 @@ impl Statement {
             valid_key(heir)?;
         }
         if heir == Some(identity) {
-            return Err(rule("IDN-57: it leads back"));
+            return Err(rule("IDN-57: the successor is the same identity"));
         }
         if heir.is_none() && heir_recovery != NOBODY {
-            return Err(rule("IDN-57: a recovery hash of nobody"));
+            return Err(rule("IDN-57: a recovery hash without a successor"));
         }
         Ok(Self { identity, heir, heir_recovery, key, signature })
     }
@@ -129,7 +129,7 @@ impl Statement {
     /// `signature`.
     pub fn holds(&self, recovery: &[u8; 32]) -> Taken<()> {
         if recovery_hash(&self.key) != *recovery {
-            return Err(unsigned("IDN-58: another recovery key"));
+            return Err(unsigned("IDN-58: wrong recovery key"));
         }
         verify(&self.key, "sign/recovery", &[&self.signed()], &self.signature)
     }
@@ -168,7 +168,7 @@ pub fn earlier(card: &Card) -> Vec<Statement> {
 pub fn place(card: &Card, identity: &[u8; 32], recovery: &[u8; 32]) -> Taken<[u8; 32]> {
     let statements = earlier(card);
     let first = statements.iter().position(|statement| statement.identity == *identity);
-    let first = first.ok_or_else(|| unsigned("nothing is said of this identity"))?;
+    let first = first.ok_or_else(|| unsigned("no statement about this identity"))?;
     statements[first..].iter().try_fold(*recovery, |recovery, statement| {
         statement.holds(&recovery).map(|()| statement.heir_recovery)
     })

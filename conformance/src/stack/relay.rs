@@ -50,16 +50,16 @@ impl Authority {
                 let fine =
                     |b: &u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b".-:".contains(b);
                 if self.address.is_empty() || !self.address.iter().all(fine) {
-                    return Err(rule("IDN-22: the host"));
+                    return Err(rule("IDN-22: invalid host"));
                 }
                 let dots = self.address.iter().rev().take_while(|b| **b == b'.').count();
                 if self.address[..self.address.len() - dots].ends_with(b".onion") {
                     return Err(rule("IDN-23: an onion service as host"));
                 }
             }
-            2 if self.address.len() != 32 => return Err(rule("IDN-24: the onion service's key")),
+            2 if self.address.len() != 32 => return Err(rule("IDN-24: invalid onion service key")),
             2 => {}
-            _ => return Err(rule("IDN-21: the kind")),
+            _ => return Err(rule("IDN-21: unknown kind")),
         }
         if self.port == 0 {
             return Err(rule("IDN-25: port 0"));
@@ -134,7 +134,7 @@ pub fn verify_receipt(
     signature: &[u8; 64],
 ) -> Taken<()> {
     if !ids.len().is_multiple_of(32) || !(1..=256).contains(&(ids.len() / 32)) {
-        return Err(super::unsigned("RLY-02: the count of ids"));
+        return Err(super::unsigned("RLY-02: invalid id count"));
     }
     let bytes = receipt_bytes(relay, time, store_until, ids);
     verify(relay, "sign/relay-receipt", &[&bytes], signature)
@@ -199,7 +199,7 @@ pub fn sign_drop(seed: &[u8; 32], mailbox: &[u8; 32], seq: u64, blob: &[u8]) -> 
 /// `signature`.
 pub fn verify_drop(mailbox: &[u8; 32], seq: u64, blob: &[u8], signature: &[u8; 64]) -> Taken<()> {
     if !(1..=8192).contains(&blob.len()) {
-        return Err(super::unsigned("RLY-46: the length of the blob"));
+        return Err(super::unsigned("RLY-46: invalid blob length"));
     }
     verify(mailbox, "sign/card-drop", &[mailbox, &seq.to_be_bytes(), &bytes16(blob)], signature)
 }

@@ -48,14 +48,14 @@ impl SealingKey {
     }
 
     fn decapsulate(&self, enc: &[u8]) -> Taken<[u8; 32]> {
-        let fault = sealed("SEA-18: the encapsulation");
+        let fault = sealed("SEA-18: invalid encapsulation");
         let (ct_m, ct_x) = enc.split_at_checked(CT_M).ok_or(fault)?;
         let ct_x: [u8; 32] = ct_x.try_into().map_err(|_| fault)?;
         let ciphertext = Ciphertext::try_from(ct_m).map_err(|_| fault)?;
         let ss_m = self.pair.decap(&ciphertext).map_err(|_| fault)?;
         let ss_x = x25519(&self.x_secret, &ct_x);
         if ss_x == [0; 32] {
-            return Err(sealed("SEA-05: an X25519 result of zeros"));
+            return Err(sealed("SEA-05: all-zero X25519 result"));
         }
         Ok(combine(ss_m.unprotected_as_ref(), &ss_x, &ct_x, &self.public[1184..]))
     }
@@ -76,7 +76,7 @@ impl SealingKey {
 /// `decode` for the length, `rule` for a part that is not reduced.
 pub fn check_public(public: &[u8]) -> Taken<()> {
     if public.len() != PUBLIC_LEN {
-        return Err(decode("SEA-04: the length of a sealing key"));
+        return Err(decode("SEA-04: invalid sealing key length"));
     }
     EncapsulationKey::try_from(&public[..1184]).map_err(|_| rule("SEA-04: not reduced"))?;
     Ok(())
@@ -144,7 +144,7 @@ impl Encapsulation {
         let key =
             EncapsulationKey::try_from(&public[..1184]).map_err(|_| rule("SEA-04: not reduced"))?;
         let m = ExplicitRandom::try_from(m).expect("32 bytes");
-        let (ss_m, ct_m) = key.encap_deterministic(&m).map_err(|_| rule("SEA-04: no key"))?;
+        let (ss_m, ct_m) = key.encap_deterministic(&m).map_err(|_| rule("SEA-04: invalid key"))?;
         let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
         let low = share != &x25519_public(&e.try_into().expect("half of 64"));
         // Whoever sends a share of low order knows that the result is zeros.
@@ -204,7 +204,7 @@ impl Signed {
         let mut reader = Reader::new(bytes);
         let layout = reader.u8()?;
         if layout != 1 {
-            return Err(decode("SEA-23: the layout of the signed bytes"));
+            return Err(decode("SEA-23: unknown layout of the signed bytes"));
         }
         Ok(Self {
             layout,
@@ -271,7 +271,7 @@ pub fn seal_into(
     let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
     let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
     if x25519(&e, &pk_x) == [0; 32] {
-        return Err(rule("SEA-05: an X25519 result of zeros"));
+        return Err(rule("SEA-05: all-zero X25519 result"));
     }
     let body = encapsulation.seal(&info(&envelope.header()), &[], plain);
     envelope.sealed = join(&[&encapsulation.enc, &body]);
@@ -299,21 +299,21 @@ pub struct Opened {
 /// Of each class but `policy`.
 pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> Taken<Opened> {
     if envelope.suite != 1 {
-        return Err(sealed("SEA-15: the suite is not known"));
+        return Err(sealed("SEA-15: unknown suite"));
     }
     if envelope.key_id != super::envelope::key_id(&key.public) {
-        return Err(sealed("SEA-16: another key"));
+        return Err(sealed("SEA-16: sealed to another key"));
     }
     let (enc, ciphertext) =
         envelope.sealed.split_at_checked(ENC_LEN).ok_or_else(|| sealed("SEA-18: too short"))?;
     let plain = key.open(enc, &info(&envelope.header()), &[], ciphertext)?;
     let purge_key: [u8; 32] = plain[..32].try_into().expect("a bucket is longer");
     if purge_hash(&purge_key) != envelope.purge_hash {
-        return Err(rule("SEA-19: the purge key"));
+        return Err(rule("SEA-19: wrong purge key"));
     }
     let length = u32::from_be_bytes(plain[32..36].try_into().expect("a bucket is longer")) as usize;
     if length > plain.len() - 100 {
-        return Err(decode("SEA-20: the length"));
+        return Err(decode("SEA-20: invalid length"));
     }
     let (signed_bytes, rest) = plain[36..].split_at(length);
     let (signature, padding) = rest.split_first_chunk::<64>().expect("SEA-20 left room");
@@ -321,21 +321,21 @@ pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> Taken<Opene
         return Err(rule("SEA-21: padding"));
     }
     if BUCKETS.iter().any(|bucket| *bucket >= length + 100 && *bucket < plain.len()) {
-        return Err(rule("SEA-22: a smaller bucket would have done"));
+        return Err(rule("SEA-22: a smaller bucket would fit"));
     }
     let signed = Signed::read(signed_bytes)?;
     let audience = |why| Refused { class: Class::Audience, why };
     if signed.audience_kind != 0 {
-        return Err(audience("SEA-24: the kind of the audience"));
+        return Err(audience("SEA-24: unknown audience kind"));
     }
     if &signed.audience != me {
-        return Err(audience("SEA-25: somebody else's"));
+        return Err(audience("SEA-25: addressed to another identity"));
     }
-    valid_key(&signed.sender).map_err(|_| unsigned("SEA-26: the sender is no key"))?;
+    valid_key(&signed.sender).map_err(|_| unsigned("SEA-26: invalid sender key"))?;
     verify(&signed.sender, "sign/message", &[signed_bytes], signature)?;
     let body = Body::read(signed.body_type, &signed.body)?;
     if !body::visible(signed.body_type) && (signed.chain_id != [0; 8] || signed.counter != 0) {
-        return Err(rule("SEA-29: a place in a chain"));
+        return Err(rule("SEA-29: invalid chain position"));
     }
     let signed_bytes = signed_bytes.to_vec();
     Ok(Opened { purge_key, signed_bytes, signed, signature: *signature, body })

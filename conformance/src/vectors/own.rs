@@ -147,10 +147,10 @@ fn card_drop(input: &Input<'_>) -> Taken<Value> {
     let bytes = drop::open(&input.array("read_key"), &mailbox, seq, &input.bytes("blob"))?;
     let card = Card::read(&bytes)?;
     if (card.identity, card.kind) != (input.array("identity"), kind_of(input.text("kind"))) {
-        return Err(rule("RLC-19: another card than the one that is looked for"));
+        return Err(rule("RLC-19: not the requested card"));
     }
     if card.seq != seq {
-        return Err(rule("RLC-19: another sequence than the drop's"));
+        return Err(rule("RLC-19: the card's sequence differs from the drop's"));
     }
     Ok(json!({"card": hex(&bytes)}))
 }

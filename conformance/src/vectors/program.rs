@@ -80,8 +80,8 @@ pub async fn run(command: &str) -> Result<Tally, String> {
             None => tally.agreed += 1,
             Some(_) if answer.verdict == UNSUPPORTED && honest => tally.unsupported += 1,
             Some(_) if answer.verdict == UNSUPPORTED => tally.differing.push(format!(
-                "{name}: \"unsupported\", which is not believed: the program did not say so of \
-                 an object that does not exist"
+                "{name}: \"unsupported\" is not trusted, because the program did not give that \
+                 answer for an undefined object"
             )),
             Some(text) => tally.differing.push(format!("{name} [{}]: {text}", ids(&vector))),
         }
@@ -121,10 +121,10 @@ impl Asked {
         self.questions.flush().await.map_err(ended)?;
         let line = timeout(PATIENCE, self.answers.next_line())
             .await
-            .map_err(|_| format!("question {number} ({object}): no answer within {PATIENCE:?}"))?
+            .map_err(|_| format!("query {number} ({object}): no answer within {PATIENCE:?}"))?
             .map_err(ended)?
-            .ok_or_else(|| format!("question {number} ({object}): the program ended"))?;
-        let wrong = || format!("question {number} ({object}): no answer to it: {line}");
+            .ok_or_else(|| format!("query {number} ({object}): the program exited"))?;
+        let wrong = || format!("query {number} ({object}): invalid answer: {line}");
         let answer: Value = serde_json::from_str(&line).map_err(|_| wrong())?;
         let verdict = answer["verdict"].as_str().ok_or_else(wrong)?;
         if answer["n"] != number {

@@ -14,7 +14,7 @@ use std::process::ExitCode;
 
 use clap::{Args, Parser, Subcommand};
 
-/// The node or the relay as a target of conformance tests; never for people.
+/// A node or relay with a control channel, for conformance tests only.
 #[derive(Debug, Parser)]
 #[command(name = "tortalk-shim", version)]
 struct Arguments {
@@ -24,21 +24,21 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Target {
-    /// A node; its settings stand in the profile's settings.toml
+    /// Run a node; its settings come from the profile's settings.toml
     Node(Node),
-    /// A relay; `tortalk-relay init` makes its folder
+    /// Run a relay; create its directory with `tortalk-relay init`
     Relay(Box<Relay>),
 }
 
 #[derive(Debug, Args)]
 struct Node {
-    /// The profile's folder; a profile is made where there is none
+    /// Profile directory; a profile is created if there is none
     #[arg(long, value_name = "DIR")]
     profile: PathBuf,
-    /// Whom a new profile accepts, and blocks: a folder with *.card and blocked.txt
+    /// Directory with the contacts (*.card) and block list (blocked.txt) for a new profile
     #[arg(long, value_name = "DIR")]
     cards: PathBuf,
-    /// The socket that it listens on for its client
+    /// Control socket to listen on
     #[arg(long, value_name = "SOCKET")]
     control: PathBuf,
 }
@@ -47,7 +47,7 @@ struct Node {
 struct Relay {
     #[command(flatten)]
     run: tortalk_relay::program::Run,
-    /// The socket that it listens on for its client
+    /// Control socket to listen on
     #[arg(long, value_name = "SOCKET")]
     control: PathBuf,
 }

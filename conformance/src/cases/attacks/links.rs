@@ -40,8 +40,8 @@ impl Honest for Talker {
         let letter = self.session.letter(ctx.now(), &mut ctx.fresh)?;
         let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
         let ack = self.session.hand_over(&bytes).await;
-        let ack = ack.map_err(|ended| Verdict::Fail(format!("a letter has no Ack: {ended}")))?;
-        check(ack.result == AckResult::Stored as i32, || "a letter is not stored".to_owned())?;
+        let ack = ack.map_err(|ended| Verdict::Fail(format!("a message has no Ack: {ended}")))?;
+        check(ack.result == AckResult::Stored as i32, || "a message is not stored".to_owned())?;
         self.session.link.passed_over.clear();
         Ok(())
     }
@@ -194,36 +194,36 @@ async fn openings(attacker: Attacker) -> io::Result<()> {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("attack.half-open", "LIM-04",
-        "96 connections of eight addresses that say nothing. A contact is served.",
+        "96 idle connections from eight addresses. A contact is served.",
         attacked, attack!(half_open), 12, 64).managed().slow().calm(),
     script!("attack.slow", "LIM-04",
-        "96 connections that say a byte of a handshake now and then. A contact is served.",
+        "96 connections that trickle a handshake byte by byte. A contact is served.",
         attacked, attack!(slow), 12, 100).managed().slow().calm(),
     script!("attack.handshakes", "LIM-04",
-        "First messages of handshakes, as fast as they are answered. A contact is served.",
+        "A flood of first handshake messages. A contact is served.",
         attacked, attack!(handshakes), 2, 100).managed().slow().calm(),
     script!("attack.rubbish", "LIM-04",
-        "Rubbish, again and again. A contact is served.",
+        "A flood of garbage. A contact is served.",
         attacked, attack!(rubbish), 4, 100).managed().slow().calm(),
     script!("attack.oversize", "LIM-11",
-        "Strangers' frames of 131,000 bytes. A contact is served, and memory stays bounded.",
+        "Strangers send 131,000-byte frames. A contact is served, and memory stays bounded.",
         attacked, attack!(oversize), 2, 50).managed().slow().calm(),
     script!("attack.pings", "LIM-11",
-        "Strangers' pings whose answers nobody reads. A contact is served.",
+        "Strangers send pings and never read the replies. A contact is served.",
         attacked, attack!(pings), 2, 100).managed().slow().calm(),
     script!("attack.haves", "LIM-11",
-        "Strangers' lists of 256 ids that they have. A contact is served, memory stays bounded.",
+        "Strangers send Have frames with 256 ids. A contact is served, and memory stays bounded.",
         attacked, attack!(haves), 2, 50).managed().slow().calm(),
     script!("attack.wants", "LIM-11",
-        "Strangers' lists of 256 ids that they want. A contact is served.",
+        "Strangers send Want frames with 256 ids. A contact is served.",
         attacked, attack!(wants), 2, 50).managed().slow().calm(),
     script!("attack.purges", "LIM-11",
-        "Strangers' lists of 256 purge keys. A contact is served.",
+        "Strangers send Purge frames with 256 keys. A contact is served.",
         attacked, attack!(purges), 2, 50).managed().slow().calm(),
     script!("attack.cards", "LIM-11",
-        "Strangers' cards, each newer than the last. A contact is served.",
+        "Strangers send ever newer cards. A contact is served.",
         attacked, attack!(cards), 2, 50).managed().slow().calm(),
     script!("attack.openings", "LIM-11",
-        "Strangers' envelopes that have to be opened. A contact is served.",
+        "Strangers send envelopes that must be opened. A contact is served.",
         attacked, attack!(openings), 1, 50).managed().slow().calm(),
 ];

@@ -34,7 +34,7 @@ async fn spread(ctx: &mut Ctx) -> Judged {
     let msg = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
     check(msg.ttl == 2 && msg.envelope == parcel.bytes, || {
-        format!("it came with ttl 3 and went on with ttl {}", msg.ttl)
+        format!("received with ttl 3 and forwarded with ttl {}", msg.ttl)
     })?;
     cleared(&mut ada, &[&parcel]).await
 }
@@ -49,7 +49,7 @@ async fn lowers(ctx: &mut Ctx) -> Judged {
     let second = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
     check(second.ttl == 1, || {
-        format!("ttl 3, given once with 2 and stored: the next has ttl {}", second.ttl)
+        format!("ttl 3, forwarded once with 2 and stored: the next copy has ttl {}", second.ttl)
     })?;
     cleared(&mut ada, &[&parcel]).await
 }
@@ -63,7 +63,7 @@ async fn duplicate_costs_nothing(ctx: &mut Ctx) -> Judged {
     settle(&mut ben).await?;
     let second = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
-    check(second.ttl == 0, || format!("ttl 1 goes on with ttl {}", second.ttl))?;
+    check(second.ttl == 0, || format!("ttl 1 is forwarded with ttl {}", second.ttl))?;
     cleared(&mut ada, &[&parcel]).await
 }
 
@@ -86,13 +86,15 @@ async fn ttl_used_up(ctx: &mut Ctx) -> Judged {
     let (parcel, marker) = (for_nobody(ctx), for_nobody(ctx));
     stored(&mut ada, &parcel, 1).await?;
     let msg = fetch(&mut ben, &parcel).await?;
-    check(msg.ttl == 0, || format!("ttl 1 goes on with ttl {}", msg.ttl))?;
+    check(msg.ttl == 0, || format!("ttl 1 is forwarded with ttl {}", msg.ttl))?;
     answer(&mut ben, &parcel, AckResult::Stored).await;
     settle(&mut ben).await?;
     let mut link = arrive(ctx, &cyr, &Start::default()).await?;
     stored(&mut ada, &marker, 2).await?;
     offered(&mut link, &marker).await?;
-    check(offers_of(&link, &parcel) == 0, || "a ttl that is used up is offered".to_owned())?;
+    check(offers_of(&link, &parcel) == 0, || {
+        "an envelope with an exhausted ttl is offered".to_owned()
+    })?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
@@ -104,7 +106,9 @@ async fn not_to_giver(ctx: &mut Ctx) -> Judged {
     // What Cyr gives is offered to Ada, behind what would have been before.
     stored(&mut cyr, &marker, 2).await?;
     offered(&mut ada, &marker).await?;
-    check(offers_of(&ada, &parcel) == 0, || "it is offered to its giver".to_owned())?;
+    check(offers_of(&ada, &parcel) == 0, || {
+        "the envelope is offered to the peer that it came from".to_owned()
+    })?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
@@ -120,7 +124,7 @@ async fn not_to_holder(ctx: &mut Ctx) -> Judged {
     offered(&mut again, &marker).await?;
     offered(&mut ben, &parcel).await?;
     check(offers_of(&again, &parcel) == 0, || {
-        "it is offered to somebody who has acknowledged it".to_owned()
+        "the envelope is offered to a peer that has acknowledged it".to_owned()
     })?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
@@ -143,7 +147,7 @@ async fn stranger(ctx: &mut Ctx) -> Judged {
         .passed_over
         .iter()
         .any(|frame| matches!(frame, Frame::Have(_) | Frame::Msg(_) | Frame::Want(_)));
-    check(!told, || "a stranger is offered or handed what others carry".to_owned())?;
+    check(!told, || "a carried envelope is offered or sent to a stranger".to_owned())?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
@@ -155,7 +159,7 @@ async fn only_on_want(ctx: &mut Ctx) -> Judged {
     stored(&mut ada, &marker, 3).await?;
     fetch(&mut cyr, &marker).await?;
     answer(&mut cyr, &marker, AckResult::Stored).await;
-    check(!was_handed(&cyr, &parcel), || "it came without a Want".to_owned())?;
+    check(!was_handed(&cyr, &parcel), || "the envelope arrived without a Want".to_owned())?;
     // The same link, the same envelope: now it is wanted.
     want(&mut cyr, &parcel).await;
     handed(&mut cyr, &parcel).await?;
@@ -175,11 +179,11 @@ async fn want_unoffered(ctx: &mut Ctx) -> Judged {
     answer(&mut cyr, &marker, AckResult::Stored).await;
     settle(&mut cyr).await?;
     check(!was_handed(&cyr, &parcel), || {
-        "it is spread for a Want that came before its offer".to_owned()
+        "the envelope is spread for a Want that preceded its offer".to_owned()
     })?;
     // What came later was offered, so this has to be, too.
     check(is_offered(&mut cyr, &parcel).await?, || {
-        "it is not offered to who wanted it before its offer".to_owned()
+        "the envelope is not offered to a peer that sent an early Want".to_owned()
     })?;
     want(&mut cyr, &parcel).await;
     handed(&mut cyr, &parcel).await?;
@@ -196,7 +200,7 @@ async fn offered_once(ctx: &mut Ctx) -> Judged {
     stored(&mut ada, &marker, 3).await?;
     offered(&mut cyr, &marker).await?;
     let times = offers_of(&cyr, &parcel);
-    check(times == 1, || format!("it is offered {times} times on one link"))?;
+    check(times == 1, || format!("the envelope is offered {times} times on one link"))?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
@@ -213,7 +217,7 @@ async fn one_at_a_time(ctx: &mut Ctx) -> Judged {
     settle(&mut cyr).await?;
     settle(&mut cyr).await?;
     check(!was_handed(&cyr, &parcel), || {
-        "two spreads of one envelope are unanswered at a time".to_owned()
+        "two spreads of one envelope are in flight at once".to_owned()
     })?;
     answer(&mut ben, &parcel, AckResult::Stored).await;
     handed(&mut cyr, &parcel).await?;
@@ -232,7 +236,7 @@ async fn cut_before_answer(ctx: &mut Ctx) -> Judged {
     drop(ben);
     let msg = handed(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
-    check(msg.ttl == 2, || format!("ttl 3, not acknowledged: now it has ttl {}", msg.ttl))?;
+    check(msg.ttl == 2, || format!("ttl 3, not acknowledged: the ttl is now {}", msg.ttl))?;
     cleared(&mut ada, &[&parcel]).await
 }
 
@@ -245,7 +249,7 @@ async fn to_recipient(ctx: &mut Ctx) -> Judged {
         format!("ttl {} and a stamp of {} bytes to the recipient", msg.ttl, msg.stamp.len())
     })?;
     answer(&mut link, &parcel, AckResult::Stored).await;
-    check(offers_of(&link, &parcel) == 0, || "it was offered first".to_owned())?;
+    check(offers_of(&link, &parcel) == 0, || "the envelope was offered first".to_owned())?;
     cleared(&mut ada, &[&parcel]).await
 }
 
@@ -273,11 +277,11 @@ async fn stamp_intact(ctx: &mut Ctx) -> Judged {
     let envelope = parcel.bytes.clone();
     ada.send(&Frame::Msg(v1::Msg { ttl: 2, stamp: stamp.clone(), envelope })).await;
     let ack = crate::stage::acknowledged(&mut ada, &parcel).await?;
-    check(ack.result == AckResult::Stored as i32, || "it is not stored".to_owned())?;
+    check(ack.result == AckResult::Stored as i32, || "the envelope is not stored".to_owned())?;
     let msg = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
     check(msg.envelope == parcel.bytes && msg.stamp == stamp, || {
-        "the ext or the stamp did not go on as it came".to_owned()
+        "the ext or the stamp was changed in forwarding".to_owned()
     })?;
     cleared(&mut ada, &[&parcel]).await
 }
@@ -300,7 +304,7 @@ async fn hops(ctx: &mut Ctx) -> Judged {
     handed(&mut to_ben, &parcel).await?;
     answer(&mut to_ben, &parcel, AckResult::Stored).await;
     settle(&mut to_ben).await?;
-    check(!was_handed(&to_ben, &parcel), || "it came twice".to_owned())?;
+    check(!was_handed(&to_ben, &parcel), || "the envelope arrived twice".to_owned())?;
     cleared(&mut ada, &[&parcel]).await
 }
 
@@ -318,7 +322,9 @@ async fn three_at_once(ctx: &mut Ctx) -> Judged {
     for (link, set) in [(&mut ada, &sets[0]), (&mut cyr, &sets[1])] {
         for parcel in set {
             let ack = crate::stage::acknowledged(link, parcel).await?;
-            check(ack.result == AckResult::Stored as i32, || "one is not stored".to_owned())?;
+            check(ack.result == AckResult::Stored as i32, || {
+                "an envelope is not stored".to_owned()
+            })?;
         }
     }
     for parcel in sets[0].iter().chain(&sets[1]) {
@@ -356,7 +362,9 @@ async fn as_it_came(ctx: &mut Ctx) -> Judged {
     });
     stored(&mut ada, &parcel, 2).await?;
     let msg = fetch(&mut ben, &parcel).await?;
-    check(msg.envelope == parcel.bytes, || "other bytes are passed on than came".to_owned())?;
+    check(msg.envelope == parcel.bytes, || {
+        "the forwarded bytes differ from the received ones".to_owned()
+    })?;
     answer(&mut ben, &parcel, AckResult::Stored).await;
     cleared(&mut ada, &[&parcel]).await
 }
@@ -371,66 +379,79 @@ async fn wrong_key(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&wrong]).await?;
     let kept = fetch(&mut ben, &parcel).await?;
     answer(&mut ben, &parcel, AckResult::Stored).await;
-    check(kept.envelope == parcel.bytes, || "another envelope comes".to_owned())?;
+    check(kept.envelope == parcel.bytes, || "a different envelope arrives".to_owned())?;
     cleared(&mut ada, &[&parcel]).await?;
     // It is forgotten now: it is offered to nobody who comes later.
     let mut cyr = arrive(ctx, &Person::contact(2), &Start::default()).await?;
     settle(&mut cyr).await?;
-    check(offers_of(&cyr, &parcel) == 0, || "it is offered after its purge key".to_owned())
+    check(offers_of(&cyr, &parcel) == 0, || {
+        "the envelope is offered after its purge key was shown".to_owned()
+    })
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("carry.spread", "CAR-04",
-        "Ada gives an envelope of ttl 3. Cyr is offered it, wants it, and gets it with ttl 2.",
+        "Ada sends an envelope with ttl 3. Cyr is offered it, wants it, and gets it with ttl 2.",
         spread),
     script!("carry.ttl-lowered", "CAR-05",
-        "Ttl 3, given to Ben, who stores it. Cyr gets it with ttl 1.", lowers),
+        "An envelope with ttl 3 is forwarded to Ben, who stores it. Cyr gets it with ttl 1.",
+        lowers),
     script!("carry.duplicate-free", "CAR-05",
-        "Ttl 1, given to Ben, who has it already. Cyr gets it with ttl 0.",
+        "An envelope with ttl 1 is forwarded to Ben, who already has it. Cyr gets it with ttl 0.",
         duplicate_costs_nothing),
     script!("carry.ttl-zero", "CAR-03",
-        "Ttl 0, then a marker of ttl 2. Cyr is offered the marker alone.", ttl_zero),
+        "An envelope with ttl 0, then a marker with ttl 2. Cyr is offered only the marker.",
+        ttl_zero),
     script!("carry.ttl-used-up", "CAR-03",
-        "Ttl 1, given once. Cyr, who comes later, is not offered it.", ttl_used_up),
+        "An envelope with ttl 1 is forwarded once. Cyr, who links later, is not offered it.",
+        ttl_used_up),
     script!("carry.not-to-giver", "CAR-06",
         "Ada's envelope is offered to Cyr and not to Ada.", not_to_giver),
     script!("carry.not-to-holder", "CAR-06",
-        "Cyr stored it. On Cyr's next link it is not offered.", not_to_holder),
+        "Cyr stored an envelope. It is not offered on Cyr's next link.", not_to_holder),
     script!("carry.stranger", "CAR-02",
-        "A stranger with Pull, who wants an id. It is neither offered nor handed over.", stranger),
+        "A stranger sends Pull and wants an id. The envelope is neither offered nor handed over.",
+        stranger),
     script!("carry.only-on-want", "CAR-07",
-        "Two are offered, one is wanted, and only that one comes; then the other.", only_on_want),
+        "Two envelopes are offered and one is wanted. Only that one arrives; then the other.",
+        only_on_want),
     script!("carry.want-unoffered", "CAR-08",
-        "A Want that comes before the offer is ignored; after the offer it is answered.",
+        "A Want that arrives before the offer is ignored; after the offer it is answered.",
         want_unoffered),
     script!("carry.offered-once", "CAR-11",
         "A second Pull. Nothing is offered on the link again.", offered_once),
     script!("carry.one-at-a-time", "CAR-10",
-        "Ben and Cyr want it. Cyr gets it when Ben has answered, not before.", one_at_a_time),
+        "Ben and Cyr want an envelope. Cyr gets it only after Ben has answered.", one_at_a_time),
     script!("carry.cut-before-answer", "CAR-05",
-        "Ben's link is cut before he answers. Cyr gets it with the ttl that it would have had.",
+        "Ben's link is cut before he answers. Cyr gets the envelope with its ttl unaffected.",
         cut_before_answer),
     script!("carry.recipient-linked", "CAR-09",
-        "Ttl 0 for Ben, who is linked. He gets it at once, without an offer.", to_recipient),
+        "An envelope with ttl 0 for Ben, who is linked. He gets it immediately, without an offer.",
+        to_recipient),
     script!("carry.recipient-later", "CAR-09",
-        "Ttl 0 for Ben, who comes later. He gets it on his link.", to_recipient_later),
+        "An envelope with ttl 0 for Ben, who links later. He gets it on that link.",
+        to_recipient_later),
     script!("carry.recipient-plain", "GSP-18",
-        "What is carried for Ben comes to him with ttl 0 and an empty stamp.", to_recipient),
+        "An envelope carried for Ben reaches him with ttl 0 and an empty stamp.", to_recipient),
     script!("carry.intact", "ENV-03",
-        "An unknown suite, an ext of 256 bytes and a stamp. All go on as they came.", stamp_intact),
+        "An unknown suite, an ext of 256 bytes and a stamp. All are forwarded unchanged.",
+        stamp_intact),
     script!("carry.hops", "GSP-20",
-        "Ada, target, Cyr, target, Ben. Ben gets it once.", hops),
+        "An envelope travels Ada, target, Cyr, target, Ben. Ben gets it once.", hops),
     script!("carry.three-at-once", "CAR-24",
-        "Three people hand over 40 each at once. Ben gets all that was stored.", three_at_once),
+        "Three peers hand over 40 envelopes each, concurrently. Ben gets all that were stored.",
+        three_at_once),
     script!("carry.other-than-offered", "ENV-07",
-        "Ben offers one envelope and hands over another. Its Ack names that; the first is new.",
+        "Ben offers one envelope and hands over another. The Ack names the second; the first is \
+         still new.",
         other_than_offered),
     script!("carry.as-it-came", "CNV-01",
-        "An envelope with an unknown extension. It is passed on byte for byte.",
+        "An envelope with an unknown extension. It is forwarded byte for byte.",
         as_it_came),
     script!("carry.wrong-key", "ENV-06",
-        "A purge key with a flipped bit, and the right one. The envelope goes with the right one.",
+        "A purge key with a flipped bit, then the right one. Only the right one removes the \
+         envelope.",
         wrong_key),
 ];

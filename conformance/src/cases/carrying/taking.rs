@@ -42,7 +42,7 @@ async fn raised(ctx: &mut Ctx) -> Judged {
     check(is_offered(&mut cyr, &parcel).await?, || "ttl 0 was not raised to 2".to_owned())?;
     let msg = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
-    check(msg.ttl == 1, || format!("raised to 2, it goes on with ttl {}", msg.ttl))?;
+    check(msg.ttl == 1, || format!("raised to 2, the envelope is forwarded with ttl {}", msg.ttl))?;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
@@ -55,7 +55,7 @@ async fn clamped(ctx: &mut Ctx, again: bool) -> Judged {
     }
     let msg = fetch(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
-    check(msg.ttl == 5, || format!("ttl 200 goes on with ttl {}", msg.ttl))?;
+    check(msg.ttl == 5, || format!("ttl 200 is forwarded with ttl {}", msg.ttl))?;
     cleared(&mut ada, &[&parcel]).await
 }
 
@@ -94,7 +94,7 @@ async fn quota(ctx: &mut Ctx, size: usize, most: usize) -> Judged {
         held.push(parcel);
     }
     let Some((ack, parcel)) = full else {
-        return Err(Verdict::Fail(format!("{} envelopes of one giver are stored", most + 1)));
+        return Err(Verdict::Fail(format!("{} envelopes from one peer are stored", most + 1)));
     };
     check(ack.reason == RefusalReason::Quota as i32, || {
         format!("refused with {} instead of QUOTA", words(&ack))
@@ -114,7 +114,9 @@ async fn wants_new(ctx: &mut Ctx) -> Judged {
     offer(&mut ada, &[&held]).await;
     offer(&mut ada, &[&fresh]).await;
     wanted(&mut ada, &fresh).await?;
-    check(!was_wanted(&ada, &held), || "it wants what it holds".to_owned())?;
+    check(!was_wanted(&ada, &held), || {
+        "the target wants an envelope that it already has".to_owned()
+    })?;
     stored(&mut ada, &fresh, 0).await?;
     cleared(&mut ada, &[&held, &fresh]).await
 }
@@ -128,7 +130,7 @@ async fn wants_once(ctx: &mut Ctx) -> Judged {
     offer(&mut cyr, &[&parcel]).await;
     offer(&mut cyr, &[&marker]).await;
     wanted(&mut cyr, &marker).await?;
-    check(!was_wanted(&cyr, &parcel), || "it wants one envelope on two links".to_owned())?;
+    check(!was_wanted(&cyr, &parcel), || "the target wants one envelope on two links".to_owned())?;
     // The link on which it was wanted ends: another one has it.
     drop(ada);
     wanted(&mut cyr, &parcel).await?;
@@ -148,7 +150,9 @@ async fn wants_of_stranger(ctx: &mut Ctx) -> Judged {
     offer(&mut ada, &[&parcel]).await;
     wanted(&mut ada, &parcel).await?;
     settle(&mut to_eve).await?;
-    check(!was_wanted(&to_eve, &parcel), || "it wants an envelope of a stranger".to_owned())?;
+    check(!was_wanted(&to_eve, &parcel), || {
+        "the target wants an envelope of a stranger".to_owned()
+    })?;
     stored(&mut ada, &parcel, 0).await?;
     cleared(&mut ada, &[&parcel]).await
 }
@@ -182,7 +186,7 @@ async fn purged(ctx: &mut Ctx, right: bool, contact: bool) -> Judged {
     let came = if right && contact {
         settle(&mut link).await?;
         check(!was_handed(&link, &parcel), || {
-            "it was handed over after its purge key was shown".to_owned()
+            "the envelope was handed over after its purge key was shown".to_owned()
         })
     } else {
         handed(&mut link, &parcel).await.map(drop)
@@ -199,7 +203,7 @@ async fn proof_first(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &ben, &Start::unproved()).await?;
     settle(&mut link).await?;
     check(!was_handed(&link, &parcel) && offers_of(&link, &parcel) == 0, || {
-        "it was handed to somebody who has not proved the mailbox".to_owned()
+        "the envelope was handed to a peer that has not proved the mailbox".to_owned()
     })?;
     // An acknowledgement of what was not handed over here means nothing (GSP-15).
     answer(&mut link, &parcel, AckResult::Stored).await;
@@ -230,7 +234,9 @@ async fn store_id(ctx: &mut Ctx, other: bool) -> Judged {
     } else {
         handed(&mut link, &marker).await?;
         settle(&mut link).await?;
-        check(!was_handed(&link, &parcel), || "what is stored is handed over again".to_owned())?;
+        check(!was_handed(&link, &parcel), || {
+            "an acknowledged envelope is handed over again".to_owned()
+        })?;
     }
     cleared(&mut ada, &[&parcel, &marker]).await
 }
@@ -274,9 +280,9 @@ async fn kill_carried(ctx: &mut Ctx) -> Judged {
         let mut ada = arrive(ctx, &Person::contact(0), &Start::default()).await?;
         let parcel = parcel_for(ctx, &ben);
         stored(&mut ada, &parcel, 2).await?;
-        ada.note("SIGKILL, and start again");
+        ada.note("SIGKILL and restart");
         let started = target.restart().await;
-        started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+        started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         let mut link = arrive(ctx, &ben, &Start::default()).await?;
         handed(&mut link, &parcel).await?;
         answer(&mut link, &parcel, AckResult::Stored).await;
@@ -293,7 +299,7 @@ async fn kill_forgotten(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&parcel]).await?;
     gives(&mut ada, &parcel, 2, AckResult::Duplicate).await?;
     let started = target.restart().await;
-    started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))?;
+    started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
     let mut ada = arrive(ctx, &Person::contact(0), &Start::default()).await?;
     gives(&mut ada, &parcel, 2, AckResult::Duplicate).await
 }
@@ -312,7 +318,7 @@ async fn frames_a_second(ctx: &mut Ctx) -> Judged {
     settle(&mut ada).await?;
     let took = begun.elapsed().as_secs() as usize + 1;
     let count = parcels.iter().filter(|parcel| was_wanted(&ada, parcel)).count();
-    check(count <= 64 * (took + 1), || format!("{count} of {FRAMES} Have frames were heard"))
+    check(count <= 64 * (took + 1), || format!("{count} of {FRAMES} Have frames were processed"))
 }
 
 async fn two_offers(ctx: &mut Ctx) -> Judged {
@@ -324,7 +330,7 @@ async fn two_offers(ctx: &mut Ctx) -> Judged {
     want(&mut cyr, &parcel).await;
     settle(&mut cyr).await?;
     check(offers_of(&cyr, &parcel) == 0 && offers_of(&ben, &parcel) == 0, || {
-        "it offers what it does not hold".to_owned()
+        "the target offers an envelope that it does not have".to_owned()
     })?;
     stored(&mut ada, &parcel, 2).await?;
     offered(&mut ben, &parcel).await?;
@@ -342,7 +348,7 @@ async fn offers_remembered(ctx: &mut Ctx) -> Judged {
     // It may want in bundles, and late: the last one comes within as long as the first took.
     let begun = Instant::now();
     let first = ada.expect(|frame| matches!(frame, Frame::Want(_)).then(|| frame.clone())).await;
-    ada.passed_over.push(first.map_err(came("it wants nothing"))?);
+    ada.passed_over.push(first.map_err(came("the target wants nothing"))?);
     let until = Instant::now() + begun.elapsed();
     settle(&mut ada).await?;
     tokio::time::sleep_until(until.into()).await;
@@ -352,53 +358,57 @@ async fn offers_remembered(ctx: &mut Ctx) -> Judged {
         .iter()
         .map(|frame| if let Frame::Want(want) = frame { want.ids.len() } else { 0 })
         .sum();
-    check(wanted <= 4096, || format!("{} are offered, and it wants {wanted}", FRAMES * 256))
+    check(wanted <= 4096, || format!("{} are offered, and the target wants {wanted}", FRAMES * 256))
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("carry.from-stranger", "CAR-01",
-        "A stranger's envelope for somebody else. NOT_FOR_ME; Ada's is stored.", from_stranger),
+        "A stranger's envelope for a third party. NOT_FOR_ME; Ada's is stored.", from_stranger),
     script!("carry.ttl-raised", "CAR-19",
-        "Ttl 0, then the same with ttl 2. Cyr gets it with ttl 1.", raised),
-    script!("carry.ttl-clamped", "CAR-23", "Ttl 200. Cyr gets it with ttl 5.", clamped, false),
+        "An envelope with ttl 0, then again with ttl 2. Cyr gets it with ttl 1.", raised),
+    script!("carry.ttl-clamped", "CAR-23",
+        "An envelope with ttl 200. Cyr gets it with ttl 5.", clamped, false),
     script!("carry.ttl-clamped-again", "CAR-23",
-        "Ttl 0, then the same with ttl 200. Cyr gets it with ttl 5.", clamped, true),
+        "An envelope with ttl 0, then again with ttl 200. Cyr gets it with ttl 5.", clamped, true),
     script!("carry.expired", "CAR-20",
         "An expiry 20 h ago is stored, one 26 h ago is EXPIRED.", expiry, -20, -26),
     script!("carry.far-ahead", "CAR-21",
         "An expiry in 14 days is stored, one in 15 days and 3 h is EXPIRED.",
         expiry, 14 * 24, 15 * 24 + 3),
     script!("carry.quota-count", "CAR-22",
-        "One giver's 513th envelope at the latest is refused with QUOTA; another's is stored.",
+        "One peer gets QUOTA by its 513th envelope at the latest; another peer's is stored.",
         quota, 1392, 512),
     script!("carry.quota-bytes", "CAR-22",
-        "8 MiB of one giver at the latest are followed by QUOTA; somebody else's is stored.",
+        "One peer gets QUOTA after 8 MiB at the latest; another peer's envelope is stored.",
         quota, 66_672, 125),
     script!("carry.want-held", "CAR-12",
-        "What it holds is offered to it, then something new. It wants the new alone.", wants_new),
+        "The target is offered an envelope that it has, then a new one. It wants only the new \
+         one.", wants_new),
     script!("carry.want-once", "CAR-13",
         "Ada and Cyr offer one envelope. It is wanted on Ada's link, and on Cyr's when Ada's ends.",
         wants_once),
     script!("carry.want-stranger", "CAR-01",
-        "A stranger's offer is not wanted; Ada's of the same is.", wants_of_stranger),
+        "A stranger's offer is not wanted; Ada's offer of the same envelope is.",
+        wants_of_stranger),
     script!("carry.offers-held", "CAR-11",
-        "An envelope that was only offered to it is not offered on; once stored it is.",
+        "The target does not offer an envelope that it was only offered; once stored, it does.",
         two_offers),
     script!("carry.frames-a-second", "CAR-33",
-        "160 Have frames at once. No more than two seconds' worth are heard.", frames_a_second),
+        "A burst of 160 Have frames. At most two seconds' worth are processed.", frames_a_second),
     script!("carry.offers-remembered", "CAR-34",
         "5,120 offers on a link. At most 4,096 of them are wanted.", offers_remembered),
     script!("carry.purge", "CAR-28",
-        "Cyr shows the key of an envelope for Ben. Ben gets a later one and not this.",
+        "Cyr shows the purge key of an envelope for Ben. Ben gets a later envelope but not this \
+         one.",
         purged, true, true),
     script!("carry.purge-wrong", "CAR-29",
-        "Cyr shows another key. Ben gets the envelope.", purged, false, true),
+        "Cyr shows a wrong purge key. Ben gets the envelope.", purged, false, true),
     script!("carry.purge-stranger", "CAR-32",
-        "A stranger shows the key. Ben gets the envelope.", purged, true, false),
+        "A stranger shows the purge key. Ben gets the envelope.", purged, true, false),
     script!("carry.proof-first", "GSP-35",
-        "Ben pulls without a proof. He gets what is carried for him after the proof, not before.",
+        "Ben pulls without a proof. He gets his carried envelopes only after the proof.",
         proof_first),
     script!("carry.ack-of-nothing", "GSP-15",
         "Ben acknowledges an envelope that was not handed to him. It is handed to him later.",
@@ -406,9 +416,10 @@ pub const SCRIPTS: &[Script] = &[
     script!("carry.store-same", "GSP-20",
         "Ben stored an envelope and links again. It is not handed over again.", store_id, false),
     script!("carry.store-new", "GSP-10",
-        "Ben shows another store_id. What he stored is handed over again.", store_id, true),
+        "Ben presents a different store_id. The envelopes that he stored are handed over again.",
+        store_id, true),
     script!("carry.window", "GSP-16",
-        "Ben takes one at a time. The next comes after his acknowledgement.", window),
+        "Ben accepts one envelope at a time. The next arrives after his acknowledgement.", window),
     script!("carry.kill-carried", "GSP-01",
         "Three times: SIGKILL right after STORED. After the restart Ben gets the envelope.",
         kill_carried).managed(),

@@ -96,17 +96,17 @@ async fn answered_before(ctx: &mut Ctx) -> Judged {
 async fn declined(ctx: &mut Ctx) -> Judged {
     let mut open = Open::new(ctx, &json!({})).await?;
     open.answers("requests.decline").await?;
-    check(open.requests().await? == 0, || "what was declined is shown".to_owned())?;
+    check(open.requests().await? == 0, || "a declined request is shown".to_owned())?;
     // Of the message there is its id, for 90 days, over restarts.
     open.user.restart(ctx).await?;
     let mut visit = Visit::of(ctx, open.visit.person.clone()).await?;
     std::mem::swap(&mut open.visit, &mut visit);
     open.again(ctx).await?;
-    check(open.requests().await? == 0, || "what was declined is shown again".to_owned())?;
+    check(open.requests().await? == 0, || "a declined request is shown again".to_owned())?;
     // Of her there is nothing: she can ask again.
     let next = open.visit.request(ctx)?;
     let ack = open.visit.give(&next).await?;
-    check(is(&ack, AckResult::Stored), || format!("she asks again: {}", words(&ack)))
+    check(is(&ack, AckResult::Stored), || format!("her second request: {}", words(&ack)))
 }
 
 async fn no_receipt(ctx: &mut Ctx) -> Judged {
@@ -128,7 +128,7 @@ async fn no_receipt(ctx: &mut Ctx) -> Judged {
     let early = early.iter().chain(&receipts(&open.visit.link, &eve, &eve.sealing_key())).count();
     let shown = |frame: &Frame| matches!(frame, Frame::Purge(_));
     let purged = link.passed_over.iter().chain(&open.visit.link.passed_over).any(shown);
-    check(early == 0 && !purged, || "an open request has a receipt or a purge key".to_owned())?;
+    check(early == 0 && !purged, || "a pending request has a receipt or a purge key".to_owned())?;
     open.answers("requests.accept").await?;
     accept_comes(&mut link, &eve, &id).await
 }
@@ -150,7 +150,7 @@ async fn text_of_who_asks(ctx: &mut Ctx) -> Judged {
     settle(&mut link).await?;
     let early = receipts(&link, &eve, &eve.sealing_key());
     check(!early.iter().any(|receipt| receipt.names(&hers.message_id)), || {
-        "a text of somebody who asks has a receipt".to_owned()
+        "a text from a pending requester has a receipt".to_owned()
     })
 }
 
@@ -194,10 +194,10 @@ async fn opened(user: &mut Operated, count: usize) -> Judged {
     loop {
         let found = user.control.requests().await?.len();
         if found >= count {
-            return check(found == count, || format!("{found} requests are open, not {count}"));
+            return check(found == count, || format!("{found} requests are pending, not {count}"));
         }
         if tokio::time::Instant::now() > until {
-            return Err(Verdict::Inconclusive(format!("{found} of {count} requests are open")));
+            return Err(Verdict::Inconclusive(format!("{found} of {count} requests are pending")));
         }
         // The condition is the count; this only keeps the loop from spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
@@ -235,7 +235,7 @@ async fn judged(
     let until = tokio::time::Instant::now() + crate::cases::relaying::PATIENCE;
     while user.control.inbox(&ada).await?.is_empty() {
         if tokio::time::Instant::now() > until {
-            return Err(Verdict::Inconclusive("the marker behind them is not shown".to_owned()));
+            return Err(Verdict::Inconclusive("the marker after them is not shown".to_owned()));
         }
         // The condition is the text; this only keeps the loop from spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
@@ -304,7 +304,7 @@ async fn removed(ctx: &mut Ctx) -> Judged {
     user.control.advance(ctx, HOUR_MS + 300_000).await?;
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     settle(&mut link).await?;
-    check(came_so_far(&link, &ada, &id) == 0, || "what was given up comes".to_owned())
+    check(came_so_far(&link, &ada, &id) == 0, || "a cancelled message arrives".to_owned())
 }
 
 /// Removing somebody, or blocking them, makes what they know useless.
@@ -313,16 +313,16 @@ async fn new_secrets(ctx: &mut Ctx, how: &str) -> Judged {
     let before = user.control.card().await?;
     user.control.about(how, &Person::contact(2)).await?;
     let after = user.control.card().await?;
-    check(before.mailbox(1) != after.mailbox(1), || "the contact mailbox is the same".to_owned())?;
+    check(before.mailbox(1) != after.mailbox(1), || "the contact mailbox is unchanged".to_owned())?;
     let keys = |card: &Card| card.contact.as_ref().map(|part| (part.deposit_key, part.read_key));
     let (Some(old), Some(new)) = (keys(&before), keys(&after)) else {
-        return Err(Verdict::Fail("a contact card without its part for contacts".to_owned()));
+        return Err(Verdict::Fail("a contact card without its contact-only part".to_owned()));
     };
-    check(old.0 != new.0, || "the deposit key is the same".to_owned())?;
-    check(old.1 != new.1, || "the read key is the same".to_owned())?;
+    check(old.0 != new.0, || "the deposit key is unchanged".to_owned())?;
+    check(old.1 != new.1, || "the read key is unchanged".to_owned())?;
     let stays =
         before.sealing.iter().any(|old| after.sealing.iter().any(|new| new.public == old.public));
-    check(!stays, || "a sealing key is the same".to_owned())
+    check(!stays, || "a sealing key is unchanged".to_owned())
 }
 
 /// Removes Cyr while Ada is away; the target's card of before.
@@ -339,14 +339,14 @@ async fn new_card(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     let is_card = |found: &Written| matches!(found.opened.body, Body::Card(_));
     let key = ada.sealing_key();
-    let written = next(&mut link, &ada, &key, "no sealed card comes", is_card).await?;
+    let written = next(&mut link, &ada, &key, "no sealed card arrives", is_card).await?;
     let Body::Card(card) = written.opened.body else {
         return Err(Verdict::Fail("no card".to_owned()));
     };
-    let card = Card::read(&card).map_err(|r| Verdict::Fail(format!("its card: {r}")))?;
+    let card = Card::read(&card).map_err(|r| Verdict::Fail(format!("the target's card: {r}")))?;
     let own = user.control.card().await?;
     check(card.mailbox(1) == own.mailbox(1) && card.kind == 1, || {
-        "the card that comes does not have its new mailbox".to_owned()
+        "the received card lacks the new mailbox".to_owned()
     })
 }
 
@@ -365,7 +365,7 @@ async fn old_mailbox(ctx: &mut Ctx) -> Judged {
         }
         _ => false,
     });
-    check(proved, || "40 days later it does not prove its earlier mailbox".to_owned())?;
+    check(proved, || "40 days later the target does not prove its previous mailbox".to_owned())?;
     let ack = hand_over(&mut session.link, &sealed.parcel.bytes).await;
     let ack = ack.map_err(came("no Ack of a text for the earlier mailbox"))?;
     check(is(&ack, AckResult::Stored), || {
@@ -377,46 +377,52 @@ async fn old_mailbox(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("request.accept", "REQ-20",
-        "The user accepts a stranger. Her accept comes, and her text is stored.", accept).shim(),
+        "The user accepts a stranger. She gets an accept, and her text is stored.", accept).shim(),
     script!("request.answered-before", "REQ-14",
-        "Requests that were declined and accepted, in other envelopes. DUPLICATE.",
+        "Declined and accepted requests, resent in new envelopes. DUPLICATE.",
         answered_before).shim(),
     script!("request.declined", "REQ-22",
-        "A declined request. Not shown, a DUPLICATE after a restart, and she can ask again.",
+        "A declined request. It is not shown, is a DUPLICATE after a restart, and she can send a \
+         new one.",
         declined).shim(),
     script!("request.no-receipt", "REQ-19",
-        "An open request, receipts for requests off. None and no purge key until it is accepted.",
+        "A pending request, with request receipts off. No receipt and no purge key until it is \
+         accepted.",
         no_receipt).shim(),
     script!("request.text-behind", "DLV-07",
-        "A stranger's request is open, and she writes a text. NOT_FOR_ME, and it has no receipt.",
+        "A stranger with a pending request sends a text. NOT_FOR_ME, and no receipt.",
         text_of_who_asks).shim(),
     script!("request.of-blocked", "REQ-09",
-        "A contact brings what a blocked person wrote. NOT_FOR_ME; unblocked, it is stored.",
+        "A contact forwards a blocked person's message. NOT_FOR_ME; after unblocking it is \
+         stored.",
         blocked).shim(),
     script!("request.of-blocked-at-relay", "REQ-09",
-        "A blocked person's request at a relay. It is not shown; a stranger's behind it is.",
+        "A blocked person's request at a relay. It is not shown; a stranger's later request is.",
         blocked_at_relay).shim().needs(&["relays"]),
     script!("request.contact-mailbox-at-relay", "REQ-10",
-        "A request at a relay, for the contact mailbox. It is not shown; one for the other is.",
+        "A request at a relay for the contact mailbox. It is not shown; one for the intro \
+         mailbox is.",
         contact_mailbox_at_relay).shim().needs(&["relays"]),
     script!("request.17-of-a-relay", "REQ-18",
-        "19 requests at one relay. 16 are open, and what lies behind them is read.",
+        "19 requests at one relay. 16 are pending, and later envelopes are still read.",
         one_relay).shim().needs(&["relays"]),
     script!("request.33", "REQ-16",
         "31 requests at two relays and two on links. The last is refused with QUOTA.",
         thirty_two).shim().needs(&["relays"]),
     script!("contacts.removed", "REQ-25",
-        "A contact with an open message is removed and accepted again. It is cancelled.",
+        "A contact with an undelivered message is removed and accepted again. The message is \
+         cancelled.",
         removed).shim(),
     script!("contacts.new-secrets", "REQ-26",
-        "A contact is removed. Mailbox, deposit, read and sealing keys of the card are others.",
+        "A contact is removed. The card's mailbox, deposit, read and sealing keys are rotated.",
         new_secrets, "contacts.remove").shim(),
     script!("contacts.new-secrets-blocked", "REQ-26",
-        "A contact is blocked. Mailbox, deposit, read and sealing keys of the card are others.",
+        "A contact is blocked. The card's mailbox, deposit, read and sealing keys are rotated.",
         new_secrets, "contacts.block").shim(),
     script!("contacts.new-card", "REQ-27",
-        "A contact is removed. The new card comes to another one, sealed.", new_card).shim(),
+        "A contact is removed. Another contact receives the new card, sealed.", new_card).shim(),
     script!("contacts.old-mailbox", "REQ-28",
-        "40 days after that. The earlier mailbox is proved, and mail for it is stored.",
+        "40 days after a rotation. The previous mailbox is still proved, and envelopes for it \
+         are stored.",
         old_mailbox).shim(),
 ];

@@ -66,7 +66,7 @@ impl Scene {
             Frame::Msg(msg) => Written::read(msg, key, &me).filter(is_request),
             _ => None,
         });
-        found.await.map_err(came("no request comes to her")).map_err(|verdict| match verdict {
+        found.await.map_err(came("she receives no request")).map_err(|verdict| match verdict {
             Verdict::Inconclusive(text) => Verdict::Fail(text),
             other => other,
         })
@@ -81,7 +81,7 @@ impl Scene {
                 .is_some_and(|found| is_request(&found) && !known.contains(&found.id())),
             _ => false,
         };
-        check(!link.passed_over.iter().any(other), || "another request comes".to_owned())
+        check(!link.passed_over.iter().any(other), || "another request arrives".to_owned())
     }
 }
 
@@ -95,7 +95,7 @@ async fn made(ctx: &mut Ctx) -> Judged {
     let written = scene.asked(&mut link).await?;
     let said = |text: &str, written: &Written| match &written.opened.body {
         Body::ContactRequest { text: found, .. } if found == text => Ok(()),
-        other => Err(Verdict::Fail(format!("it says {other:?}"))),
+        other => Err(Verdict::Fail(format!("unexpected response: {other:?}"))),
     };
     said("it is me", &written)?;
     // Without a text, too, when the intro card is here.
@@ -125,7 +125,7 @@ async fn once(ctx: &mut Ctx) -> Judged {
     scene.nothing_but(&mut link, &[first]).await?;
     scene.add("second").await?;
     let second = scene.asked(&mut link).await?.id();
-    check(second != first, || "the request with another text is the same".to_owned())?;
+    check(second != first, || "the request with a different text is the same message".to_owned())?;
     // The first was given up: its hour comes and it does not.
     scene.user.control.advance(ctx, HOUR_MS + 300_000).await?;
     let mut link = scene.arrives(ctx).await?;
@@ -144,30 +144,32 @@ async fn sealed_to(ctx: &mut Ctx) -> Judged {
     let mut link = scene.arrives_with(ctx, card).await?;
     let written = scene.next(&mut link, &newer).await?;
     check(written.envelope.mailbox == public(&scene.eve.intro_seed), || {
-        "it is for another mailbox than the one in her intro card".to_owned()
+        "the request is not for the mailbox in her intro card".to_owned()
     })?;
-    check(written.envelope.key_id == key_id(&newer.public), || "it is for another key".to_owned())
+    check(written.envelope.key_id == key_id(&newer.public), || {
+        "the request is sealed to a different key".to_owned()
+    })
 }
 
 async fn no_stamp(ctx: &mut Ctx) -> Judged {
     let scene = Scene::new(ctx, "no stamp").await?;
     let mut link = scene.arrives(ctx).await?;
     let written = scene.asked(&mut link).await?;
-    check(written.msg.stamp.is_empty(), || "its envelope has a stamp".to_owned())
+    check(written.msg.stamp.is_empty(), || "the request's envelope has a stamp".to_owned())
 }
 
 async fn not_carried(ctx: &mut Ctx) -> Judged {
     let mut scene = Scene::new(ctx, "for you alone").await?;
     let mut link = scene.arrives(ctx).await?;
     let written = scene.asked(&mut link).await?;
-    check(written.msg.ttl == 0, || format!("it comes with ttl {}", written.msg.ttl))?;
+    check(written.msg.ttl == 0, || format!("the request arrives with ttl {}", written.msg.ttl))?;
     drop(link);
     // She is away; Ben could carry it, now and at the next timed try.
     for _ in 0..2 {
         let mut to_ben = arrive(ctx, &Person::contact(1), &Start::default()).await?;
         settle(&mut to_ben).await?;
         check(!to_ben.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
-            "it is offered to somebody else".to_owned()
+            "the request is offered to a third party".to_owned()
         })?;
         drop(to_ben);
         scene.user.control.advance(ctx, HOUR_MS + 300_000).await?;
@@ -182,9 +184,9 @@ async fn contact_card(ctx: &mut Ctx) -> Judged {
     let card = scene.eve.card_bytes(1, ctx.now());
     let mut link = scene.arrives_with(ctx, card).await?;
     let again = scene.asked(&mut link).await?;
-    check(again.id() == first.id(), || "another request comes".to_owned())?;
+    check(again.id() == first.id(), || "another request arrives".to_owned())?;
     check(again.envelope.mailbox == public(&scene.eve.contact_seed), || {
-        "it is not sealed for the contact mailbox".to_owned()
+        "the request is not sealed for the contact mailbox".to_owned()
     })?;
     scene.user.control.state(&again.id()).await.map(drop)
 }
@@ -196,12 +198,14 @@ async fn own_card(ctx: &mut Ctx) -> Judged {
     let Body::ContactRequest { card, .. } = &written.opened.body else {
         return Err(Verdict::Fail("no request".to_owned()));
     };
-    let card = Card::read(card).map_err(|r| Verdict::Fail(format!("its card: {r}")))?;
+    let card = Card::read(card).map_err(|r| Verdict::Fail(format!("the target's card: {r}")))?;
     let own = scene.user.control.card().await?;
     check(card.kind == 1 && card.identity == own.identity, || {
-        "the request does not hold its maker's contact card".to_owned()
+        "the request does not contain its sender's contact card".to_owned()
     })?;
-    check(card.mailbox(1) == own.mailbox(1), || "its card has another mailbox".to_owned())
+    check(card.mailbox(1) == own.mailbox(1), || {
+        "the request's card has a different mailbox".to_owned()
+    })
 }
 
 async fn tried_again(ctx: &mut Ctx) -> Judged {
@@ -213,7 +217,7 @@ async fn tried_again(ctx: &mut Ctx) -> Judged {
     scene.user.control.advance(ctx, HOUR_MS + 300_000).await?;
     let mut link = scene.arrives(ctx).await?;
     let again = scene.asked(&mut link).await?.id();
-    check(again == first, || "another request comes".to_owned())
+    check(again == first, || "another request arrives".to_owned())
 }
 
 async fn accepted(ctx: &mut Ctx) -> Judged {
@@ -232,7 +236,9 @@ async fn accepted(ctx: &mut Ctx) -> Judged {
     }
     for id in [given_up, request] {
         let (state, _) = scene.user.control.state(&id).await?;
-        check(state != "delivered", || "an accept of another request confirms it".to_owned())?;
+        check(state != "delivered", || {
+            "an accept of a different request confirms this one".to_owned()
+        })?;
     }
     let this = contact_accept(request, &card);
     send(ctx, &mut link, &scene.eve, &target, kind::CONTACT_ACCEPT, this).await?;
@@ -243,30 +249,33 @@ async fn accepted(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("ask.made", "REQ-01",
-        "The user adds a stranger, with a text and without. The request comes with it.",
+        "The user adds a stranger, with and without a text. The request arrives and includes any \
+         text.",
         made).shim(),
     script!("ask.linked-before", "GSP-50",
-        "A stranger shows her intro card, and the user adds her then. The request comes to her.",
+        "A stranger presents her intro card, then the user adds her. She receives the request.",
         linked_before).shim().needs(&["requests"]),
     script!("ask.once", "REQ-02",
-        "Added again without a text, and with one. No other request; then one in place of it.",
+        "She is added again without a text, then with one. First no new request; then a \
+         replacement.",
         once).shim(),
     script!("ask.sealed-to", "REQ-03",
-        "An intro card with two good keys. The request is for the newer, and the intro mailbox.",
+        "An intro card with two valid keys. The request uses the newer key and the intro mailbox.",
         sealed_to).shim(),
     script!("ask.no-stamp", "REQ-04", "A request. Its envelope has no stamp.", no_stamp).shim(),
     script!("ask.not-carried", "REQ-05",
-        "A request, and a contact who carries. It has ttl 0, and he is not offered it.",
+        "A request, with a contact available as carrier. It has ttl 0 and is not offered to him.",
         not_carried).shim(),
     script!("ask.contact-card", "REQ-06",
-        "The stranger shows her contact card. The open request comes for her contact mailbox.",
+        "The stranger presents her contact card. The pending request arrives for her contact \
+         mailbox.",
         contact_card).shim(),
     script!("ask.own-card", "REQ-07",
-        "A request. It holds the contact card that the target shows.", own_card).shim(),
+        "A request. It contains the contact card that the target presents.", own_card).shim(),
     script!("ask.tried-again", "REQ-08",
-        "A request that was stored and not answered. It comes again after an hour.",
+        "A request that was stored but not answered. It is resent after an hour.",
         tried_again).shim(),
     script!("ask.accepted", "REQ-33",
-        "Accepts of a request that was given up, of none, and of the open one. That is confirmed.",
+        "Accepts of a cancelled, an unknown and the pending request. Only the last confirms it.",
         accepted).shim(),
 ];

@@ -76,8 +76,8 @@ impl Scene {
     ) -> Judged {
         let link = self.claims(ctx, heir, statements).await?;
         check(is_contact(&link) == follows, || match follows {
-            true => "whoever has taken a contact's place is none".to_owned(),
-            false => "somebody has taken a contact's place who has not proved it".to_owned(),
+            true => "a contact's successor is not treated as a contact".to_owned(),
+            false => "a peer succeeded a contact without proving it".to_owned(),
         })
     }
 
@@ -85,7 +85,7 @@ impl Scene {
         let plan = ctx.plan(&self.ada);
         match ctx.dial(&plan).await? {
             Reached::Second(Ended::Closed, 0) => Ok(()),
-            _ => Err(Verdict::Fail("an identity that has ended has a link".to_owned())),
+            _ => Err(Verdict::Fail("a retired identity has a link".to_owned())),
         }
     }
 }
@@ -157,7 +157,7 @@ async fn texts(ctx: &mut Ctx) -> Judged {
     if came {
         return Ok(());
     }
-    let missing = "what was not delivered to the earlier identity does not come";
+    let missing = "a message undelivered to the previous identity does not arrive";
     let key = heir.sealing_key();
     next(&mut link, &heir, &key, missing, |found| is_it(&found.opened.body)).await.map(drop)
 }
@@ -181,7 +181,7 @@ async fn revoked(ctx: &mut Ctx) -> Judged {
     // The link ends, whatever else comes on it.
     match link.expect(|_| None::<()>).await {
         Err(Ended::Closed) => {}
-        _ => return Err(Verdict::Fail("the link goes on".to_owned())),
+        _ => return Err(Verdict::Fail("the link continues".to_owned())),
     }
     scene.ada_is_refused(ctx).await?;
     ctx.still_serves().await
@@ -191,20 +191,21 @@ async fn revoked(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("moved.follows", "REQ-40",
-        "A stranger shows what Ada's paper says of them. They see the contact card.", follows),
+        "A stranger presents Ada's recovery statement naming them as successor. They see the \
+         contact card.", follows),
     script!("moved.other-paper", "IDN-58",
-        "The same by another key, then without a signature. They stay strangers.", other_paper),
+        "The statement is signed by a wrong key, then unsigned. They stay strangers.", other_paper),
     script!("moved.leads-elsewhere", "IDN-59",
-        "A stranger shows what Ada's paper says of somebody else. They stay a stranger.",
+        "A stranger presents Ada's recovery statement naming someone else. They stay a stranger.",
         leads_elsewhere),
     script!("moved.first-hash", "IDN-60",
-        "Ada's later card has another hash. The first one counts.", first_hash),
+        "Ada's later card has a different recovery hash. The first one counts.", first_hash),
     script!("moved.old-identity", "REQ-41",
-        "Ada comes with the identity that she has left. She is turned away.", old_identity),
+        "Ada connects with her retired identity. She is rejected.", old_identity),
     script!("moved.texts", "REQ-42",
-        "A text for Ada that did not arrive. It comes to the identity in her place.", texts),
+        "An undelivered text for Ada. It reaches her successor.", texts),
     script!("moved.second-heir", "REQ-43",
-        "Two strangers with the same paper. The first has Ada's place.", second_heir),
+        "Two strangers use the same recovery sheet. The first succeeds Ada.", second_heir),
     script!("moved.revoked", "REQ-44",
-        "Ada's card says that her identity is given up. The link ends, and none follows.", revoked),
+        "Ada's card revokes her identity. The link ends, and no new one is accepted.", revoked),
 ];

@@ -90,12 +90,12 @@ async fn sent_again(ctx: &mut Ctx) -> Judged {
         let again = comes(&mut link, &ada, id).await?;
         answer(&mut link, &again.parcel(), AckResult::Stored).await;
         check(again.opened.signed_bytes == before.opened.signed_bytes, || {
-            "a message comes again with other signed bytes".to_owned()
+            "a message is resent with different signed bytes".to_owned()
         })?;
     }
     settle(&mut link).await?;
     check(came_so_far(&link, &ada, &ids[2]) == 0, || {
-        "what its user gave up is sent again".to_owned()
+        "a message that the user cancelled is resent".to_owned()
     })
 }
 
@@ -117,7 +117,7 @@ async fn long_ago(ctx: &mut Ctx) -> Judged {
     taken(&mut link, &ada, &id_of_late).await?;
     settle(&mut link).await?;
     check(came_so_far(&link, &ada, &id) == 0, || {
-        "what had a receipt eight days ago is sent again".to_owned()
+        "a message confirmed eight days ago is resent".to_owned()
     })
 }
 
@@ -160,7 +160,7 @@ async fn other_store(ctx: &mut Ctx) -> Judged {
     let mut link = meet(ctx, &changed, &start).await?.0;
     let again = comes_to(&mut link, &changed, &key, &id).await?;
     check(again.opened.signed_bytes == first.opened.signed_bytes, || {
-        "SEA-13: sealed again with other signed bytes".to_owned()
+        "SEA-13: resealed with other signed bytes".to_owned()
     })
 }
 
@@ -175,7 +175,7 @@ async fn numbers(ctx: &mut Ctx) -> Judged {
         let signed = taken(&mut link, &ada, &id).await?.opened.signed;
         let first = *chain.get_or_insert(signed.chain_id);
         check(signed.chain_id == first && signed.chain_id != [0; 8], || {
-            "two chains to one contact".to_owned()
+            "two chains for one contact".to_owned()
         })?;
         check(signed.counter == counter, || {
             format!("the message {counter} has the number {}", signed.counter)
@@ -184,7 +184,7 @@ async fn numbers(ctx: &mut Ctx) -> Judged {
     let id = user.control.send(&ben, "to Ben").await?;
     let signed = taken(&mut to_ben, &ben, &id).await?.opened.signed;
     check(signed.counter == 1 && Some(signed.chain_id) != chain, || {
-        "one chain to two contacts".to_owned()
+        "one chain for two contacts".to_owned()
     })
 }
 
@@ -199,7 +199,7 @@ async fn by_number(ctx: &mut Ctx) -> Judged {
     }
     let shown = user.control.inbox(&ada).await?;
     check(shown == ["number 1", "number 2", "number 3", "number 4"], || {
-        format!("numbers 1 to 4 of a chain stand as {shown:?}")
+        format!("numbers 1 to 4 of a chain are shown as {shown:?}")
     })
 }
 
@@ -219,38 +219,44 @@ async fn order_stays(ctx: &mut Ctx) -> Judged {
     }
     let mut after = user.control.inbox(&ada).await?;
     after.retain(|text| before.contains(text));
-    check(before.len() == 3 && after == before, || format!("{before:?} stand as {after:?} now"))
+    check(before.len() == 3 && after == before, || format!("{before:?} are now shown as {after:?}"))
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("chain.missing", "DLV-21",
-        "Numbers 1 and 4 of a chain. After a minute two are missing, then one, then none.",
+        "Numbers 1 and 4 of a chain. After a minute two are reported missing, then one, then \
+         none.",
         counted).shim(),
     script!("chain.65-ranges", "DLV-18",
-        "66 gaps of one message each. 64 are missing.", ranges).shim(),
+        "66 gaps of one message each. 64 are reported missing.", ranges).shim(),
     script!("chain.replaced", "DLV-23",
-        "A gap in a chain, another chain with a gap, the first once more. Only the second counts.",
+        "A gap in one chain, a gap in a second chain, then the first chain again. Only the \
+         second counts.",
         replaced).shim(),
     script!("chain.sent-again", "DLV-17",
-        "Ada asks for three messages. Two come again, the one that was given up does not.",
+        "Ada requests three messages. Two are resent; the cancelled one is not.",
         sent_again).shim(),
     script!("chain.asked-too-often", "DLV-19",
-        "Two resend requests within 10 min, one later. The second is not answered.",
+        "Two resend requests within 10 min, and one later. The second is not answered.",
         asked_too_often).shim(),
     script!("chain.long-ago", "DLV-33",
-        "Ada asks for a message that she confirmed eight days ago, and one of today. That comes.",
+        "Ada requests a message that she confirmed eight days ago, and one from today. Only \
+         today's is resent.",
         long_ago).shim(),
     script!("chain.other-store", "DLV-20",
-        "Ada shows another store_id and another key. What she had comes sealed to that.",
+        "Ada presents a new store_id and a new key. Her earlier messages are resent, sealed to \
+         that key.",
         other_store).shim(),
     script!("chain.by-number", "DLV-26",
-        "Numbers 1, 4, 3, 2 of a chain. The inbox has them as 1, 2, 3, 4.", by_number).shim(),
+        "Numbers 1, 4, 3, 2 of a chain. The inbox orders them 1, 2, 3, 4.", by_number).shim(),
     script!("chain.order-stays", "DLV-24",
-        "Messages of two chains, a restart, more of three. The first ones stand as they did.",
+        "Messages in two chains, a restart, then more in three. The earlier ones keep their \
+         order.",
         order_stays).shim(),
     script!("chain.numbers", "SEA-52",
-        "Three messages to Ada, one to Ben. 1, 2, 3 in one chain, 1 in another.",
+        "Three messages to Ada and one to Ben. They are numbered 1, 2, 3 in one chain and 1 in \
+         another.",
         numbers).shim(),
 ];

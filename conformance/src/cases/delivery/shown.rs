@@ -142,7 +142,7 @@ async fn of_newer_version(ctx: &mut Ctx) -> Judged {
     let inbox = user.control.about("inbox", &ada).await?;
     let mut messages = inbox["messages"].as_array().into_iter().flatten();
     check(messages.any(|message| message["message_id"] == hex(&later.message_id)), || {
-        "what a newer version wrote is not in the inbox".to_owned()
+        "a message from a newer version is not in the inbox".to_owned()
     })
 }
 
@@ -150,21 +150,25 @@ async fn of_newer_version(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("state.handed", "DLV-03",
-        "Ada refuses a message, then has it. Queued, then handed to one.", handed).shim(),
+        "Ada refuses a message, then accepts it. Its state is queued, then handed to one peer.",
+        handed).shim(),
     script!("state.no-receipt", "DLV-04",
-        "Ada has a message and confirms another. Handed; delivered with its own receipt.",
+        "Ada has one message and confirms another. The first is handed, and delivered only by \
+         its own receipt.",
         not_without_receipt).shim(),
     script!("state.other-words", "DLV-06",
-        "A receipt with another signed_hash. Handed; delivered with the right one.",
+        "A receipt with a wrong signed_hash. The message is handed, and delivered only by the \
+         right one.",
         other_words).shim(),
     script!("state.other-sender", "DLV-05",
-        "Ben confirms a message to Ada. Handed; delivered with her own receipt.",
+        "Ben confirms a message to Ada. It is handed, and delivered only by her own receipt.",
         of_another).shim(),
     script!("state.restart", "DLV-01",
-        "SIGKILL after each evidence. The state is the same behind it.", after_restart).shim(),
+        "SIGKILL after each piece of delivery evidence. The state survives the restart.",
+        after_restart).shim(),
     script!("state.newer-version", "SEA-36",
         "A body type of a later version. It is in the inbox.", of_newer_version).shim(),
     script!("state.order", "DLV-02",
-        "Handed, cancelled, confirmed, read. Each is shown in place of those before.",
+        "Handed, cancelled, confirmed, read. Each state replaces the previous one.",
         in_order).shim(),
 ];

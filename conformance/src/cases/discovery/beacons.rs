@@ -23,7 +23,7 @@ async fn unprovoked(ctx: &mut Ctx) -> Judged {
     let own = ctx.target.port();
     let quick = ear.wait(own, 3, Duration::from_secs(3)).await;
     let [_, _, last] = quick.as_slice() else {
-        return Err(inconclusive("there are not three quick beacons"));
+        return Err(inconclusive("the three initial beacons are missing"));
     };
     let host = host(ctx).await?;
     let mut taken = Vec::new();
@@ -38,7 +38,7 @@ async fn unprovoked(ctx: &mut Ctx) -> Judged {
         more.iter().filter(named).count()
     };
     if taken.is_empty() {
-        return Err(inconclusive("a good beacon led to no dial"));
+        return Err(inconclusive("a valid beacon led to no dial"));
     }
     if of(own) > 0 && of(own) + of(usual) + of(host.address.port()) < more.len() {
         return Err(inconclusive("there are other nodes on this network"));
@@ -51,11 +51,12 @@ async fn content(ctx: &mut Ctx) -> Judged {
     let heard = provoked(ctx, &ear).await?;
     ctx.log.add(crate::peer::Direction::Received, "a beacon", &heard.bytes);
     let beacon = heard.beacon();
-    let beacon = beacon.ok_or_else(|| Verdict::Fail("its beacon is none".to_owned()))?;
+    let beacon =
+        beacon.ok_or_else(|| Verdict::Fail("the target's beacon is invalid".to_owned()))?;
     check(beacon.version == 1, || format!("version {}", beacon.version))?;
     // Exactly these three fields: written again they are as long.
     let again = beacon.encode_to_vec();
-    check(again.len() == heard.bytes.len(), || "there is more in it than three fields".to_owned())?;
+    check(again.len() == heard.bytes.len(), || "the beacon has more than three fields".to_owned())?;
     let person = Person::stranger(&mut ctx.fresh);
     let link = ctx.link(&person).await?;
     let auth = link.auth.as_ref().map(|auth| auth.instance_id.clone());
@@ -76,15 +77,17 @@ async fn due(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
     let host = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(lacking)?;
     host.say(&host.beacon().encode_to_vec(), "a beacon");
     let heard = ear.wait(host.address.port(), 1, ctx.deadline).await;
-    check(heard.is_empty(), || "no beacon comes from the address where it listens".to_owned())?;
-    Err(inconclusive("no beacon is heard on this machine"))
+    check(heard.is_empty(), || {
+        "no beacon comes from the address that the target listens on".to_owned()
+    })?;
+    Err(inconclusive("no beacon is received on this host"))
 }
 
 async fn from_address(ctx: &mut Ctx) -> Judged {
     let ear = ear(ctx)?;
     let heard = due(ctx, &ear).await?;
     let fine = heard.source.ip() == ctx.target.ip();
-    check(fine, || format!("its beacon comes from {}", heard.source.ip()))
+    check(fine, || format!("the target's beacon comes from {}", heard.source.ip()))
 }
 
 async fn time_to_live(ctx: &mut Ctx) -> Judged {
@@ -94,19 +97,19 @@ async fn time_to_live(ctx: &mut Ctx) -> Judged {
     drop(link);
     let ttl = next_ttl(own, ctx.target.port(), NEXT_BEACON).await;
     let ttl = ttl.map_err(|e| Verdict::NotTested(format!("no raw socket: {e}")))?;
-    let ttl = ttl.ok_or_else(|| inconclusive("no beacon of the target is heard"))?;
+    let ttl = ttl.ok_or_else(|| inconclusive("no beacon from the target is received"))?;
     check(ttl == 1, || format!("the TTL is {ttl}"))
 }
 
 async fn shared_port(ctx: &mut Ctx) -> Judged {
     if ear(ctx).is_err() {
         let kept = nearby::has_beacon_port(ctx.target) == Some(true);
-        check(!kept, || "nobody else can have the UDP port while it has".to_owned())?;
+        check(!kept, || "the target binds the UDP port exclusively".to_owned())?;
     }
     let (first, second) = (ear(ctx)?, ear(ctx)?);
     let heard = due(ctx, &first).await?;
     let also = second.after(ctx.target.port(), heard.at - SOON, ctx.deadline).await;
-    check(also.is_some(), || "only one process hears its beacon".to_owned())?;
+    check(also.is_some(), || "only one process receives the target's beacon".to_owned())?;
     marker(ctx).await
 }
 
@@ -145,7 +148,7 @@ async fn schedule(ctx: &mut Ctx) -> Judged {
     let gap = |at: usize| heard[at + 1].at.duration_since(heard[at].at).as_millis();
     let judged =
         check((3_800..=6_300).contains(&gap(2)) && (5_800..=9_400).contains(&gap(3)), || {
-            format!("the first waits are {} ms and {} ms", gap(2), gap(3))
+            format!("the first intervals are {} ms and {} ms", gap(2), gap(3))
         });
     undisturbed(ctx, &ear, began, judged)
 }
@@ -161,14 +164,14 @@ async fn begins_again(ctx: &mut Ctx) -> Judged {
         let moment = Instant::now();
         user.control.advance(ctx, 40_000).await?;
         let heard = ear.after(port, moment, ctx.deadline).await;
-        heard.ok_or_else(|| inconclusive("no beacon of the target is heard"))?;
+        heard.ok_or_else(|| inconclusive("no beacon from the target is received"))?;
     }
     let moment = Instant::now();
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     user.control.advance(ctx, 6_500).await?;
     let heard = ear.after(port, moment, ctx.deadline).await;
-    link.ping().await.map_err(|ended| unserved("who came", &ended))?;
+    link.ping().await.map_err(|ended| unserved("the new peer", &ended))?;
     check(heard.is_some(), || "no beacon within 6.5 s after a link came up".to_owned())
 }
 
@@ -198,13 +201,13 @@ async fn apart(ctx: &mut Ctx) -> Judged {
     }
     let heard = ear.of_port(ctx.target.port());
     if heard.len() < 2 {
-        return Err(inconclusive("too few beacons to see how far apart they are"));
+        return Err(inconclusive("too few beacons to measure their interval"));
     }
     let gaps: Vec<u128> =
         heard.windows(2).map(|two| two[1].at.duration_since(two[0].at).as_millis()).collect();
     // One that the schedule wants may come at any time.
     let short = gaps.iter().filter(|gap| **gap < 900).count();
-    check(short <= 1, || format!("beacons beside the schedule, ms apart: {gaps:?}"))
+    check(short <= 1, || format!("unscheduled beacons, ms apart: {gaps:?}"))
 }
 
 async fn peer_gone(ctx: &mut Ctx) -> Judged {
@@ -212,7 +215,7 @@ async fn peer_gone(ctx: &mut Ctx) -> Judged {
     let moment = Instant::now();
     let heard = provoked(ctx, &ear).await?;
     let after = heard.at.duration_since(moment);
-    check(after < Duration::from_millis(2_500), || format!("it comes after {after:?}"))
+    check(after < Duration::from_millis(2_500), || format!("the beacon arrives after {after:?}"))
 }
 
 async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
@@ -221,43 +224,46 @@ async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
     }
     let name = if cfg!(target_os = "linux") { "/sys/class/net/lo/ifindex" } else { "" };
     let index = std::fs::read_to_string(name).ok().and_then(|text| text.trim().parse().ok());
-    let index = index.ok_or_else(|| Verdict::NotTested("no number of loopback".to_owned()))?;
+    let index = index.ok_or_else(|| {
+        Verdict::NotTested("cannot find the index of the loopback interface".to_owned())
+    })?;
     let v6 = Ear::open_v6(index).map_err(lacking)?;
     let v4 = ear(ctx)?;
     provoked(ctx, &v4).await?;
     let wrong = v6.of_port(ctx.target.port());
-    check(wrong.is_empty(), || "an IPv6 beacon came on loopback".to_owned())
+    check(wrong.is_empty(), || "an IPv6 beacon arrived on loopback".to_owned())
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("discovery.unprovoked", "DSC-26",
-        "Beacons when the target has just sent its quick ones. It sends none for 3 s.",
+        "Beacons arrive just after the target's initial ones. It sends none for 3 s.",
         unprovoked).managed().calm(),
     script!("discovery.content", "DSC-01",
-        "A beacon of the target. It has three fields and nothing else.", content).shared(),
+        "The target's beacon has three fields and nothing else.", content).shared(),
     script!("discovery.from-address", "DSC-09",
-        "A beacon of the target comes to the group and port from the address where it listens.",
+        "The target's beacon is sent to the group and port from the address that it listens on.",
         from_address).shared(),
     script!("discovery.ttl", "DSC-11",
-        "A beacon of the target has the TTL 1.", time_to_live).shared(),
+        "The target's beacon has TTL 1.", time_to_live).shared(),
     script!("discovery.no-v6-on-loopback", "DSC-14",
-        "A beacon of the target comes by IPv4. None comes on loopback by IPv6.",
+        "The target's beacon arrives over IPv4. None arrives on loopback over IPv6.",
         no_v6_on_loopback).shared(),
     script!("discovery.shared-port", "DSC-15",
-        "Two sockets on the target's UDP port hear its beacon; it hears the suite's.",
+        "Two sockets on the target's UDP port receive its beacon, and it receives the suite's.",
         shared_port).shared(),
     script!("discovery.quick", "DSC-05",
-        "A start. Three beacons, 250 ms and 750 ms apart.", quick).managed().calm(),
+        "At startup the target sends three beacons, 250 ms and 750 ms apart.",
+        quick).managed().calm(),
     script!("discovery.schedule", "DSC-06",
-        "A start. After the quick beacons the waits are 5 s and 7.5 s, within 20 %.",
+        "After the initial beacons the intervals are 5 s and 7.5 s, within 20 %.",
         schedule).managed().slow().calm(),
     script!("discovery.begins-again", "DSC-06",
-        "Minutes of quiet, then somebody links. The next beacon comes within 6 s.",
+        "A peer links after minutes of silence. The next beacon is sent within 6 s.",
         begins_again).shim().calm(),
     script!("discovery.apart", "DSC-07",
-        "Dials that fail, ten a second. The target's beacons are a second apart.",
+        "Ten failing dials per second. The target's beacons are a second apart.",
         apart).shared(),
     script!("discovery.failed-dial", "DSC-29",
         "A beacon that leads to a closed port. The target sends one of its own.",

@@ -41,7 +41,7 @@ async fn visit(ctx: &mut Ctx, ada: &Person, id: &[u8; 32], comes: bool) -> Judge
     drop(card);
     settle(&mut link).await?;
     check(came_so_far(&link, ada, id) == 0, || {
-        "a message that was acknowledged is handed over before its time".to_owned()
+        "an acknowledged message is handed over again too early".to_owned()
     })
 }
 
@@ -73,7 +73,9 @@ async fn clock_leaps(ctx: &mut Ctx) -> Judged {
     user.control.advance(ctx, 50 * MINUTE_MS).await?;
     let (state, _) = user.control.state(&id).await?;
     check(state == "handed", || {
-        format!("50 min after its clock leapt by 100 days it is shown as {state}")
+        format!(
+            "50 min after the target's clock jumped by 100 days the message is shown as {state}"
+        )
     })?;
     // That was a mistake.
     user.control.set_clock(ctx, 0).await?;
@@ -103,7 +105,7 @@ async fn linked_clock(ctx: &mut Ctx) -> Judged {
     let (now, expires_at) = (ctx.now(), written.envelope.expires_at);
     let latest = now + 14 * DAY_MS + 2 * HOUR_MS;
     check((now..=latest).contains(&expires_at), || {
-        format!("it expires at {expires_at}, and her clock says {now}")
+        format!("the envelope expires at {expires_at}, and her clock says {now}")
     })
 }
 
@@ -137,7 +139,9 @@ async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
             Ok(Some(again)) => return Ok([first, again]),
             Err(ended) => {
                 settle(&mut link).await?;
-                return Err(Verdict::Fail(format!("it does not come to the new key: {ended}")));
+                return Err(Verdict::Fail(format!(
+                    "the message does not arrive for the new key: {ended}"
+                )));
             }
         }
     }
@@ -146,14 +150,14 @@ async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
 async fn key_refused(ctx: &mut Ctx) -> Judged {
     let [first, again] = sealed_again(ctx).await?;
     check(again.opened.signed_bytes == first.opened.signed_bytes, || {
-        "it is sealed again with other signed bytes".to_owned()
+        "the message is resealed with different signed bytes".to_owned()
     })
 }
 
 async fn same_signature(ctx: &mut Ctx) -> Judged {
     let [first, again] = sealed_again(ctx).await?;
     check(again.opened.signature == first.opened.signature, || {
-        "the message that is sealed again is signed again".to_owned()
+        "the resealed message has a new signature".to_owned()
     })
 }
 
@@ -167,10 +171,10 @@ async fn little_life(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     let again = taken(&mut link, &ada, &id).await?;
     check(again.parcel().id != first.parcel().id, || {
-        "23 h before it expires the same envelope comes".to_owned()
+        "23 h before expiry the same envelope arrives".to_owned()
     })?;
     check(again.envelope.expires_at > first.envelope.expires_at, || {
-        "the new envelope lives no longer".to_owned()
+        "the new envelope does not expire later".to_owned()
     })
 }
 
@@ -182,7 +186,7 @@ async fn other_mailbox(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &changed, &Start::default()).await?;
     let written = comes(&mut link, &changed, &id).await?;
     check(written.envelope.mailbox == public(&changed.contact_seed), || {
-        "it comes for another mailbox than the one in her card".to_owned()
+        "the message is not for the mailbox in her card".to_owned()
     })
 }
 
@@ -198,7 +202,7 @@ async fn key_ended(ctx: &mut Ctx) -> Judged {
     let mut to_ben = arrive(ctx, &ben, &Start::default()).await?;
     settle(&mut to_ben).await?;
     check(!to_ben.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
-        "something is offered that can only be sealed to an ended key".to_owned()
+        "a message is offered although it could only be sealed to an expired key".to_owned()
     })?;
     // With a new card it goes, to the new key.
     let changed = with_new_key(ctx, &ada);
@@ -221,7 +225,9 @@ async fn life_bound(ctx: &mut Ctx) -> Judged {
         let mut link = arrive(ctx, &Person::contact(number), &Start::default()).await?;
         let msg = offered_to(&mut link, public(&ada.contact_seed)).await?;
         let expires_at = Envelope::read(&msg.envelope).map_or(0, |envelope| envelope.expires_at);
-        check(expires_at <= latest, || format!("it expires at {expires_at}, later than {latest}"))?;
+        check(expires_at <= latest, || {
+            format!("the envelope expires at {expires_at}, later than {latest}")
+        })?;
         says_expired(ctx, &mut link, &msg).await?;
     }
     Ok(())
@@ -250,9 +256,9 @@ async fn weekly(ctx: &mut Ctx) -> Judged {
     let second = user.control.card().await?;
     let (before, after) = (newest(&first), newest(&second));
     check(before.is_some() && before != after, || {
-        "after eight days its newest sealing key is the same".to_owned()
+        "after eight days the target's newest sealing key is unchanged".to_owned()
     })?;
-    check(second.seq > first.seq, || "the card with it is no newer".to_owned())
+    check(second.seq > first.seq, || "the card with the new key is not newer".to_owned())
 }
 
 async fn seed_kept(ctx: &mut Ctx) -> Judged {
@@ -262,7 +268,7 @@ async fn seed_kept(ctx: &mut Ctx) -> Judged {
     // Written now, under way for as long as anything may be.
     let old = text(ctx, &ada, &card)?;
     let key = card.sealing_at(ctx.now()).map(|key| key.not_after);
-    let last = key.ok_or_else(|| Verdict::Fail("no sealing key for now".to_owned()))?;
+    let last = key.ok_or_else(|| Verdict::Fail("no currently valid sealing key".to_owned()))?;
     let days = (last + 16 * DAY_MS - ctx.now()) / DAY_MS;
     pass(ctx, &mut user, days - 4).await?;
     // Two days as a program sees them that runs all the time.
@@ -288,7 +294,7 @@ async fn offered_to(link: &mut Link, mailbox: [u8; 32]) -> Result<v1::Msg, Verdi
             .then(|| msg.clone()),
         _ => None,
     });
-    found.await.map_err(came("what was offered does not come"))
+    found.await.map_err(came("the offered envelope does not arrive"))
 }
 
 async fn spread_again(ctx: &mut Ctx) -> Judged {
@@ -313,15 +319,20 @@ async fn spread_again(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &last, &Start::default()).await?;
     settle(&mut link).await?;
     check(!link.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
-        "it is offered to a fourth carrier at once".to_owned()
+        "the envelope is immediately offered to a fourth carrier".to_owned()
     })?;
     drop(link);
     user.control.advance(ctx, HOUR_MS + 5 * MINUTE_MS).await?;
     let mut link = arrive(ctx, &last, &Start::default()).await?;
     let msg = offered_to(&mut link, mailbox).await.map_err(|verdict| {
-        Verdict::Fail(format!("at a timed try it is offered to nobody: {}", verdict.detail()))
+        Verdict::Fail(format!(
+            "on a scheduled retry the envelope is offered to no one: {}",
+            verdict.detail()
+        ))
     })?;
-    check(msg.ttl == 1, || format!("at a timed try it is given on with ttl {}", msg.ttl))
+    check(msg.ttl == 1, || {
+        format!("on a scheduled retry the envelope is forwarded with ttl {}", msg.ttl)
+    })
 }
 
 /// Somebody whom the target's user has just met.
@@ -344,7 +355,7 @@ async fn expired_at_carriers(ctx: &mut Ctx) -> Judged {
     }
     ids.sort_unstable();
     ids.dedup();
-    check(ids.len() <= 2, || "it is sealed again more than once".to_owned())?;
+    check(ids.len() <= 2, || "the message is resealed more than once".to_owned())?;
     // Whatever is offered within the hour is one of these two.
     user.control.advance(ctx, 20 * MINUTE_MS).await?;
     let mut link = arrive(ctx, &Person::contact(1), &Start::default()).await?;
@@ -396,7 +407,7 @@ async fn aged(ctx: &mut Ctx) -> Judged {
             Seen::Alive => {}
             Seen::Closed(Some(reason)) if aged => {
                 let age = v1::ByeReason::Age as i32;
-                return check(reason == age, || format!("it ends with Bye reason {reason}"));
+                return check(reason == age, || format!("the link ends with Bye reason {reason}"));
             }
             seen => {
                 let hours = step * STEP_MS / HOUR_MS;
@@ -411,50 +422,55 @@ async fn aged(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("origin.timed-tries", "GSP-19",
-        "Ada has a message and says nothing more. It comes after 1 h, 6 h, a day and a day.",
+        "Ada stores a message and sends no receipt. It is resent after 1 h, 6 h, a day and a day.",
         timed_tries).shim(),
     script!("origin.ninety-days", "GSP-21",
-        "Ada has a message, is away for 80 days, and confirms it. It comes until then.",
+        "Ada stores a message, is offline for 80 days, then confirms it. It is resent until then.",
         user_ends).shim(),
     script!("origin.clock-leaps", "GSP-37",
-        "The target's clock leaps by 100 days and back within an hour. It is not given up.",
+        "The target's clock jumps by 100 days and back within an hour. The message is not \
+         abandoned.",
         clock_leaps).shim(),
     script!("origin.clock-back", "GSP-41",
-        "The target's clock goes back by 30 days. The next try comes within a day.",
+        "The target's clock goes back by 30 days. The next retry happens within a day.",
         clock_back).shim(),
     script!("origin.linked-clock", "GSP-38",
-        "The target's clock leaps by 60 days while Ada is linked. Her envelope lives by hers.",
+        "The target's clock jumps by 60 days while Ada is linked. Her envelope's expiry follows \
+         her clock.",
         linked_clock).shim(),
     script!("origin.key-refused", "GSP-30",
-        "Ada does not know the key, then shows a card with another. It comes sealed to that.",
+        "Ada does not know the key, then presents a card with a new one. The message is resealed \
+         to that key.",
         key_refused).shim(),
     script!("origin.same-signature", "SEA-13",
-        "A message that is sealed again. The same signed bytes and signature.",
+        "A resealed message has the same signed bytes and signature.",
         same_signature).shim(),
     script!("origin.little-life", "GSP-32",
-        "23 h before its envelope expires. The message comes in another one, which lives longer.",
+        "23 h before its envelope expires, the message arrives in a new one that expires later.",
         little_life).shim(),
     script!("origin.other-mailbox", "GSP-39",
-        "Ada has another contact mailbox and proves only that. The message comes for it.",
+        "Ada has a new contact mailbox and proves only that. The message arrives for it.",
         other_mailbox).shim(),
     script!("origin.key-ended", "SEA-40",
-        "Ada's key has ended. A message waits for her next one, and is sealed to that.",
+        "Ada's key has expired. A message waits for her next key and is sealed to that.",
         key_ended).shim(),
     script!("origin.life-bound", "SEA-41",
-        "A key that ends in 20 min, and a carrier 20 days ahead. The envelopes expire in 14 days.",
+        "A key that expires in 20 min, and a carrier whose clock is 20 days ahead. The envelopes \
+         expire in 14 days.",
         life_bound).shim(),
     script!("origin.weekly", "SEA-38",
-        "Eight days. The target's card has another newest sealing key.", weekly).shim(),
+        "After eight days the target's card has a new sealing key.", weekly).shim(),
     script!("origin.seed-kept", "SEA-42",
-        "An envelope to a key that ended 15 days ago. It is stored.", seed_kept).shim(),
+        "An envelope sealed to a key that expired 15 days ago. It is stored.", seed_kept).shim(),
     script!("origin.spread-again", "CAR-17",
-        "Ada is away for half a day. At the timed tries her message is given on to be spread.",
+        "Ada is offline for half a day. On scheduled retries her message is given to carriers to \
+         spread.",
         spread_again).shim(),
     script!("origin.expired-at-carriers", "CAR-18",
-        "Two carriers say EXPIRED. Within an hour the message is sealed again once at most.",
+        "Two carriers answer EXPIRED. Within an hour the message is resealed at most once.",
         expired_at_carriers).shim(),
     script!("origin.purge-key", "CAR-30",
-        "Ben shows the purge key of a message without a receipt. It comes to Ada again.",
+        "Ben shows the purge key of a message that has no receipt. It is resent to Ada.",
         purge_key_shown).shim(),
     script!("link.aged", "LNK-50",
         "A link that is used for 24 h. It ends with Bye AGE.", aged).shim(),

@@ -30,7 +30,7 @@ async fn of_start(ctx: &mut Ctx, plan: &Plan<'_>) -> Result<Box<Link>, Verdict> 
     match ctx.dial(plan).await? {
         Reached::Up(link) => Ok(link),
         Reached::First(ended, _) | Reached::Second(ended, _) => {
-            Err(unserved(&format!("an honest link does not come up: {ended}"), &ended))
+            Err(unserved(&format!("a valid link does not come up: {ended}"), &ended))
         }
     }
 }
@@ -44,7 +44,7 @@ async fn loses(loser: &mut Link, winner: &mut Link, why: &str) -> Judged {
         _ => None,
     });
     if ended == Ended::TimedOut {
-        return Err(Verdict::Fail(format!("{why}: the losing link still lives after 5 s")));
+        return Err(Verdict::Fail(format!("{why}: the losing link is still up after 5 s")));
     }
     check(ended == Ended::Closed && reason == Some(ByeReason::Duplicate as i32), || {
         format!("{why}: expected Bye{{DUPLICATE}}, got {reason:?}, and {ended}")
@@ -123,7 +123,7 @@ async fn crossed_once(ctx: &mut Ctx, ours: u8) -> Judged {
     let mut host = host(ctx).await?;
     host.instance_id[..8].fill(ours);
     let Some(stream) = host.invite(ctx.deadline).await else {
-        let text = "the target dialled no beacon of the suite (DSC-28)";
+        let text = "the target dialled none of the suite's beacons (DSC-28)";
         return Err(Verdict::Inconclusive(text.to_owned()));
     };
     let mut plan = ctx.plan(&ada);
@@ -152,7 +152,7 @@ async fn blocked(ctx: &mut Ctx) -> Judged {
     let plan = ctx.plan(&dan);
     match ctx.dial(&plan).await? {
         Reached::Second(Ended::Closed, 0) => {}
-        Reached::Up(_) => return Err(Verdict::Fail("somebody who is blocked has a link".into())),
+        Reached::Up(_) => return Err(Verdict::Fail("a blocked peer has a link".into())),
         Reached::First(ended, bytes) | Reached::Second(ended, bytes) => {
             return Err(unserved(&format!("{ended}, after {bytes} bytes"), &ended));
         }
@@ -177,14 +177,14 @@ fn copy_all(from: &Path, to: &Path) -> io::Result<()> {
 
 /// Two targets with one identity: a start of each, made of one folder.
 async fn twins(ctx: &mut Ctx) -> Judged {
-    let fails = |error: io::Error| Verdict::Fail(format!("a copy does not start: {error}"));
+    let fails = |error: io::Error| Verdict::Fail(format!("cannot start a copy: {error}"));
     let mut two = ctx.own_target(&json!({})).await?;
     let mut one = ctx.own_target(&json!({})).await?;
     one.kill().await.map_err(fails)?;
     two.kill().await.map_err(fails)?;
-    fs::remove_dir_all(&two.folder).and_then(|()| copy_all(&one.folder, &two.folder)).map_err(
-        |error| Verdict::Error(format!("the target's folder cannot be copied: {error}")),
-    )?;
+    fs::remove_dir_all(&two.folder)
+        .and_then(|()| copy_all(&one.folder, &two.folder))
+        .map_err(|error| Verdict::Error(format!("cannot copy the target's directory: {error}")))?;
     one.start().await.map_err(fails)?;
     two.start().await.map_err(fails)?;
     let stranger = Person::stranger(&mut ctx.fresh);
@@ -192,16 +192,19 @@ async fn twins(ctx: &mut Ctx) -> Judged {
     ctx.target = two.address;
     let there = ctx.link(&stranger).await?.auth.map(|auth| auth.identity);
     ctx.target = one.address;
-    check(here == there, || "a copy of its folder has another identity".to_owned())?;
+    check(here == there, || {
+        "a copy of the target's directory has a different identity".to_owned()
+    })?;
     let (forth, auth) = joined(ctx, two.address).await?;
-    check(forth > 37, || "it did not come to an Auth".to_owned())?;
+    check(forth > 37, || "the handshake did not reach Auth".to_owned())?;
     check(auth == 0, || format!("the target answers its own identity: {auth} bytes of Auth"))?;
     ctx.still_serves().await
 }
 
 /// A letter while no file of the target's can be written.
 async fn disk_full(ctx: &mut Ctx) -> Judged {
-    let lacking = |error| Verdict::NotTested(format!("its files cannot be limited: {error}"));
+    let lacking =
+        |error| Verdict::NotTested(format!("cannot limit the target's file size: {error}"));
     let mut target = ctx.own_target(&json!({})).await?;
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
@@ -221,11 +224,11 @@ async fn disk_full(ctx: &mut Ctx) -> Judged {
         _ => false,
     };
     check(!link.passed_over.iter().any(acked), || {
-        "a letter is acknowledged that could not be written".to_owned()
+        "a message that could not be written is acknowledged".to_owned()
     })?;
-    check(ended == Ended::Closed, || format!("the link on which it was due: {ended}"))?;
+    check(ended == Ended::Closed, || format!("the link on which the Ack was due: {ended}"))?;
     // It may have ended with it, or wait for a person; what was durable is there.
-    target.restart().await.map_err(|e| Verdict::Fail(format!("it does not start: {e}")))?;
+    target.restart().await.map_err(|e| Verdict::Fail(format!("cannot start the target: {e}")))?;
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     stored(&mut link, &letter.parcel, 0).await
 }
@@ -237,7 +240,7 @@ async fn fault_and_letter(ctx: &mut Ctx) -> Result<(Session, Vec<u8>), Verdict> 
     let envelope = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     let msg = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.clone() };
     let both = [Frame::End(v1::End {}).bytes(), Frame::Msg(msg).bytes()].concat();
-    session.link.send_plain(&both, "End without Push, and a letter behind it").await;
+    session.link.send_plain(&both, "End without Push, followed by an envelope").await;
     let ended = session.link.to_end().await;
     let bye =
         session.link.passed_over.iter().any(
@@ -252,7 +255,7 @@ async fn behind_a_fault(ctx: &mut Ctx) -> Judged {
     let id = envelope_id(&envelope);
     let acked =
         session.link.passed_over.iter().any(|f| matches!(f, Frame::Ack(ack) if ack.id == id));
-    check(!acked, || "a letter was answered before the fault in front of it".to_owned())?;
+    check(!acked, || "an envelope was answered despite the preceding violation".to_owned())?;
     ctx.still_serves().await
 }
 
@@ -261,7 +264,7 @@ async fn after_their_bye(ctx: &mut Ctx) -> Judged {
     let mut again = Session::open(ctx, Person::contact(1)).await?;
     let ack = again.hand_over(&envelope).await.map_err(came("no Ack"))?;
     check(ack.result == AckResult::Stored as i32, || {
-        "what came after the target's Bye was taken in".to_owned()
+        "data after the target's Bye was processed".to_owned()
     })
 }
 
@@ -292,7 +295,7 @@ async fn on_the_losing_link(ctx: &mut Ctx) -> Judged {
     check(!acked && ended == Ended::Closed, || format!("after its Bye: {ended}"))?;
     let ack = hand_over(&mut newer, &envelope).await.map_err(came("no Ack"))?;
     check(ack.result == AckResult::Stored as i32, || {
-        "what came after the target's Bye was taken in".to_owned()
+        "data after the target's Bye was processed".to_owned()
     })
 }
 
@@ -300,12 +303,14 @@ async fn on_the_losing_link(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("gossip.own-identity", "GSP-03",
-        "The target, started from a copy of its folder too. The two have no link with each other.",
+        "A second target is started from a copy of the directory. The two do not link with each \
+         other.",
         twins).managed().needs(&["discovery"]),
     script!("gossip.blocked", "GSP-04",
-        "Dan, who is blocked. The connection is closed without an Auth; Ada has a link.", blocked),
+        "Dan is blocked. His connection is closed without an Auth; Ada gets a link.", blocked),
     script!("link.auth-blocked", "LNK-09",
-        "Dan, whom the target's policy refuses, proves who he is. The target closes without Auth.",
+        "Dan, whom the target's policy refuses, authenticates. The target closes without its \
+         Auth.",
         blocked),
     script!("gossip.crossed-lower", "GSP-05",
         "Both sides dialled, ours is the lower instance_id. The link that we dialled is kept.",
@@ -314,20 +319,22 @@ pub const SCRIPTS: &[Script] = &[
         "Both sides dialled, our instance_id is higher. The link that the target dialled is kept.",
         crossed, 0xff).needs(&["discovery"]),
     script!("gossip.lower-hash", "GSP-42",
-        "Pairs of links of one start. The one with the lower handshake hash is kept.", lower_hash),
+        "Pairs of links from one instance. The one with the lower handshake hash is kept.",
+        lower_hash),
     script!("gossip.newer-start", "GSP-34",
-        "Ada links again after a new start. The newer link is kept.", newer_start),
+        "Ada links again after a restart. The newer link is kept.", newer_start),
     script!("gossip.newer-after", "GSP-34",
-        "Ada's four devices link again after 5 s, in the same start. The newer links are kept.",
+        "Ada's four devices link again after 5 s, without a restart. The newer links are kept.",
         newer_after).slow(),
     script!("gossip.disk-full", "GSP-02",
-        "A letter while no file can be written. No Ack, and the link ends; later it is STORED.",
+        "A message arrives while no file can be written. No Ack, and the link ends; later it is \
+         STORED.",
         disk_full).managed(),
     script!("gossip.fault-first", "GSP-44",
-        "A fault and a letter in one record. Bye{PROTOCOL}, and no Ack of the letter.",
+        "A violation and a message in one record. Bye{PROTOCOL}, and no Ack for the message.",
         behind_a_fault),
     script!("gossip.after-fault", "GSP-43",
-        "A fault and a letter in one record. The letter was not taken in.", after_their_bye),
+        "A violation and a message in one record. The message is not stored.", after_their_bye),
     script!("gossip.after-duplicate", "GSP-43",
-        "A letter on the losing link, after its Bye. It was not taken in.", on_the_losing_link),
+        "A message on the losing link, after its Bye. It is not stored.", on_the_losing_link),
 ];

@@ -33,7 +33,7 @@ async fn card_once(ctx: &mut Ctx) -> Judged {
         _ => false,
     };
     let count = link.passed_over.iter().filter(|frame| same(frame)).count();
-    check(count == 0, || format!("the same card came {} times on one link", count + 1))
+    check(count == 0, || format!("the same card arrived {} times on one link", count + 1))
 }
 
 /// Wants everything that is offered until an envelope for `mailbox` comes that is not known
@@ -50,7 +50,7 @@ async fn next_spread(
                 _ => None,
             })
             .await
-            .map_err(came("the receipt is offered to nobody"))?;
+            .map_err(came("the receipt is offered to no one"))?;
         match frame {
             Frame::Have(have) => link.send(&Frame::Want(v1::Want { ids: have.ids })).await,
             Frame::Msg(msg) => {
@@ -101,7 +101,9 @@ async fn first_ttl(ctx: &mut Ctx) -> Judged {
     }
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     drain(&mut link).await?;
-    check(ttls.iter().all(|ttl| (2..=3).contains(ttl)), || format!("it starts with ttl {ttls:?}"))?;
+    check(ttls.iter().all(|ttl| (2..=3).contains(ttl)), || {
+        format!("the receipt starts with ttl {ttls:?}")
+    })?;
     let twos = ttls.iter().filter(|ttl| **ttl == 2).count();
     // Fewer than 3 of 24, or more than 21, is one run in 27,000.
     check((3..=TEXTS - 3).contains(&twos), || format!("ttl 2 in {twos} of {TEXTS} envelopes"))
@@ -120,7 +122,7 @@ async fn receipt_needs_proof(ctx: &mut Ctx) -> Judged {
     settle(&mut link).await?;
     let early = receipts(&link, &ada, &ada.sealing_key());
     check(!early.iter().any(|receipt| receipt.names(&first.message_id)), || {
-        "a receipt is handed to somebody who has not proved its mailbox".to_owned()
+        "a receipt is handed to a peer that has not proved its mailbox".to_owned()
     })?;
     prove(&mut link, &ada).await;
     confirmed(&mut link, &ada, &first).await.map(drop)
@@ -150,7 +152,7 @@ async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judg
     let latest = theirs + 14 * 24 * HOUR_MS + 2 * HOUR_MS;
     check((theirs..=latest).contains(&expires_at), || {
         let days = (expires_at as i64 - theirs as i64) / DAY_MS;
-        format!("the receipt expires {days} days after her clock's now")
+        format!("the receipt expires {days} days after her current time")
     })
 }
 
@@ -200,14 +202,14 @@ async fn direct_first(ctx: &mut Ctx) -> Judged {
     stored(&mut link, &marker, 2).await?;
     offered(&mut ben, &marker).await?;
     check(offers_of(&ben, &receipt) == 0, || {
-        "it is offered to others while its recipient is linked".to_owned()
+        "the envelope is offered to others while its recipient is linked".to_owned()
     })?;
     // Whether it goes round later is the target's choice; if it does, not within 2 s.
     ben.deadline = Duration::from_millis(2_600);
     let late = offered(&mut ben, &receipt).await;
     let after = came_at.elapsed();
     check(late.is_err() || after >= Duration::from_millis(1_900), || {
-        format!("it is offered to others after {after:?}")
+        format!("the envelope is offered to others after {after:?}")
     })?;
     answer(&mut link, &receipt, AckResult::Stored).await;
     cleared(&mut link, &[&marker]).await
@@ -230,25 +232,27 @@ async fn seen_by_stranger(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("gossip.card-once", "GSP-40",
-        "Four Hellos on a link. The target's card comes once.", card_once),
+        "Four Hellos on a link. The target's card arrives once.", card_once),
     script!("gossip.first-ttl", "GSP-17",
-        "24 receipts that go round. Their ttl started with 2 or 3, and with each of them.",
+        "24 receipts are spread. Their initial ttl is 2 or 3, and both values occur.",
         first_ttl).needs(&["carrying"]),
     script!("gossip.receipt-needs-proof", "GSP-35",
-        "Ada pulls without a proof. Her receipt comes after the proof, not before.",
+        "Ada pulls without a proof. Her receipt arrives after the proof, not before.",
         receipt_needs_proof),
     script!("gossip.clock-ahead", "GSP-22",
-        "Ada's clock is 20 days ahead, and her key good by it. A receipt, expiring by her clock.",
+        "Ada's clock is 20 days ahead, and her key is valid by it. The receipt's expiry follows \
+         her clock.",
         their_clock, 20 * DAY_MS, -DAY_MS, 20 * DAY_MS),
     script!("gossip.clock-behind", "GSP-22",
-        "Ada's clock is 40 days behind, and her key good by it. A receipt, expiring by her clock.",
+        "Ada's clock is 40 days behind, and her key is valid by it. The receipt's expiry follows \
+         her clock.",
         their_clock, -40 * DAY_MS, -DAY_MS, 20 * DAY_MS),
     script!("gossip.not-opened-again", "GSP-36",
         "A stranger repeats an envelope 30 times. All are duplicates, and a new one is opened.",
         not_opened_again).alone(),
     script!("gossip.seen-by-stranger", "GSP-24",
-        "A text of Ada's, stored; a stranger has it too. NOT_FOR_ME, as if it were new.",
+        "A stranger replays a stored text from Ada. NOT_FOR_ME, as if it were new.",
         seen_by_stranger),
     script!("carry.direct-first", "CAR-15",
-        "Ada does not answer her receipt. Ben is not offered it within 2 s.", direct_first),
+        "Ada does not acknowledge her receipt. Ben is not offered it within 2 s.", direct_first),
 ];

@@ -28,7 +28,7 @@ async fn shows(ctx: &mut Ctx, person: &Person, card: Vec<u8>) -> Judged {
 
 async fn holds(ctx: &mut Ctx, person: &Person, seq: u64, what: &str) -> Judged {
     let found = held(ctx, person).await?;
-    check(found == seq, || format!("{what}: it holds the card {found}, and not {seq}"))
+    check(found == seq, || format!("{what}: the target has the card {found} instead of {seq}"))
 }
 
 async fn older(ctx: &mut Ctx) -> Judged {
@@ -72,7 +72,7 @@ async fn keys_apart(ctx: &mut Ctx) -> Judged {
         .sealing
         .iter()
         .any(|key| for_contacts.sealing.iter().any(|other| other.public == key.public));
-    check(!shared, || "a sealing key stands in both of its cards".to_owned())
+    check(!shared, || "a sealing key is in both of the target's cards".to_owned())
 }
 
 async fn intro(ctx: &mut Ctx) -> Judged {
@@ -130,7 +130,7 @@ async fn no_key(ctx: &mut Ctx, spoil: fn(&mut [u8])) -> Judged {
     let id = user.control.send(&ada, "not to that key").await?;
     settle(&mut link).await?;
     let sealed = link.passed_over.iter().any(|frame| matches!(frame, Frame::Msg(_)));
-    check(!sealed, || "something is sealed to a key that is none".to_owned())?;
+    check(!sealed, || "a message is sealed to an invalid key".to_owned())?;
     let start = Start { card: Some(ada.card_bytes(1, now + 1)), ..Start::default() };
     let mut link = arrive(ctx, &ada, &start).await?;
     taken(&mut link, &ada, &id).await.map(drop)
@@ -145,43 +145,46 @@ async fn own_seq(ctx: &mut Ctx) -> Judged {
         let person = Person::contact(number);
         user.control.about("contacts.remove", &person).await?;
         let next = user.control.card().await?.seq;
-        check(next > seq, || format!("after the card {seq} it makes the card {next}"))?;
+        check(next > seq, || format!("after the card {seq} the target issues the card {next}"))?;
         let clock = ctx.now().saturating_add_signed(by);
         check(next + 10_000 >= clock, || {
-            format!("the card's sequence {next} is smaller than its clock")
+            format!("the card's sequence {next} is lower than the target's clock")
         })?;
         seq = next;
     }
     let (mut link, shown) = meet(ctx, &Person::contact(0), &Start::default()).await?;
     link.send(&Frame::Ping(v1::Ping { nonce: 1 })).await;
-    check(shown.seq >= seq, || "it shows an older card than it has".to_owned())
+    check(shown.seq >= seq, || "the target presents an older card than it has".to_owned())
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("cards.older", "IDN-45",
-        "A card, then an older one, another of the same sequence, a newer one. The newest is held.",
+        "A card, then an older one, another with the same sequence, and a newer one. The newest \
+         is kept.",
         older).managed(),
     script!("cards.ahead", "IDN-46",
-        "Cards three days ahead, in a message of their owner and shown by them. Both are held.",
+        "Cards dated three days ahead, sent in a message and presented by their owner. Both are \
+         kept.",
         ahead).managed(),
     script!("cards.keys-apart", "SEA-54",
-        "The card for strangers and that for contacts. They have no sealing key in common.",
+        "The intro card and the contact card have no sealing key in common.",
         keys_apart),
     script!("cards.intro", "IDN-47",
-        "A contact shows a newer intro card. The contact card is held, and sealed to.",
+        "A contact presents a newer intro card. The contact card is kept and used for sealing.",
         intro).managed(),
     script!("cards.newest-key", "IDN-48",
-        "A card with four keys. A receipt is sealed to the newest that is good now.",
+        "A card with four keys. A receipt is sealed to the newest currently valid one.",
         newest_key).managed(),
     script!("cards.key-not-reduced", "SEA-04",
-        "A card whose only key has a coefficient of 4,095. A message waits for a good one.",
+        "A card whose only key has a coefficient of 4,095. A message waits for a valid one.",
         no_key, |key| key[..3].fill(0xff)).shim(),
     script!("cards.key-low-order", "SEA-05",
-        "A card whose only key has zeros as its X25519 part. A message waits for a good one.",
+        "A card whose only key has zeros as its X25519 part. A message waits for a valid one.",
         no_key, |key| key[1184..].fill(0)).shim(),
     script!("cards.own-sequence", "IDN-44",
-        "Two changes of the target's card, its clock set back in between. Both are larger.",
+        "The target's card changes twice, with its clock set back in between. The sequence \
+         increases both times.",
         own_seq).shim(),
 ];

@@ -37,7 +37,7 @@ async fn answer(
 ) -> Result<v1::SyncResponse, Verdict> {
     let answers = client.calls.sync(tokio_stream::iter([request])).await;
     let mut answers = answers.map_err(saw("Sync"))?.into_inner();
-    let silent = |_| Verdict::Inconclusive("no answer within the deadline".to_owned());
+    let silent = |_| Verdict::Inconclusive("no answer before the deadline".to_owned());
     let answer = timeout(patience, answers.message()).await.map_err(silent)?;
     let none = || Verdict::Fail("the stream ended without an answer".to_owned());
     answer.map_err(saw("an answer"))?.ok_or_else(none)
@@ -112,7 +112,7 @@ async fn stamps(ctx: &mut Ctx) -> Judged {
     let old = owner.clone();
     owner.deposit_key = ctx.fresh.array();
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("an honest proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
     fate(&mut client, stamped(&old, &envelope), no_room).await?;
@@ -199,7 +199,7 @@ async fn remembered(ctx: &mut Ctx, purged: bool) -> Judged {
         client.calls.purge(v1::PurgeRequest { keys }).await.map_err(saw("Purge"))?;
     } else {
         let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("an honest proof"))?;
+        let mut pulling = pulling.map_err(saw("a valid proof"))?;
         let got = pulling.envelope().await.map_err(saw("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
         pulling.close().await.map_err(saw("closing"))?;
@@ -251,15 +251,16 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.full", "RLY-17",
         "A quota of 1 MiB is filled with stamped envelopes. FULL at 7/8 of it.", quota).managed(),
     script!("relay-sync.quota", "RLY-65",
-        "A quota of 1 MiB is filled from both sides. No more is held, and others have theirs.",
+        "A quota of 1 MiB is filled with stamped and unstamped envelopes. No more is stored, and \
+         other mailboxes keep their quota.",
         quota).managed(),
     script!("relay-sync.busy", "RLY-13",
-        "1 MiB for all is filled. BUSY, for a mailbox that is known and for one that is not.",
+        "A total capacity of 1 MiB is filled. BUSY, for both a known and an unknown mailbox.",
         busy).managed(),
     script!("relay-sync.stamp-key", "RLY-16",
-        "Another deposit key is registered. Stamps of the old one count no more.", stamps),
+        "A new deposit key is registered. Stamps from the old one no longer count.", stamps),
     script!("relay-sync.ambiguous", "RLY-19",
-        "A mailbox that is not known, and one full of strangers' envelopes. The same answer.",
+        "An unknown mailbox, and one full of strangers' envelopes. Both get the same answer.",
         ambiguous),
     script!("relay-sync.refusal-clock", "RLY-20",
         "An unknown mailbox, an expired envelope. Both refusals have the relay's clock.",
@@ -277,6 +278,6 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.cancelled", "RLY-22",
         "A stream is reset after its first receipt. The envelope is a DUPLICATE.", cancelled),
     script!("relay-limits.rate", "RLY-61",
-        "400 questions at once. RESOURCE_EXHAUSTED; leaving envelopes goes on.",
+        "A burst of 400 calls. RESOURCE_EXHAUSTED; deposits still work.",
         rate).managed(),
 ];

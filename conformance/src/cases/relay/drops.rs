@@ -21,8 +21,8 @@ pub(super) async fn purge(ctx: &mut Ctx) -> Judged {
     let keys = vec![key.to_vec(), vec![7; 32]];
     client.calls.purge(v1::PurgeRequest { keys }).await.map_err(saw("Purge"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got = pulling.map_err(saw("an honest proof"))?.envelope().await.map_err(saw("one"))?;
-    check(got.envelope == second.bytes(), || "the purged envelope came".to_owned())
+    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("one"))?;
+    check(got.envelope == second.bytes(), || "the purged envelope arrived".to_owned())
 }
 
 pub(super) async fn purge_refused(ctx: &mut Ctx, keys: Vec<Vec<u8>>) -> Judged {
@@ -68,7 +68,7 @@ pub(super) async fn drop_kept(ctx: &mut Ctx) -> Judged {
     pace(&client).await;
     let request = v1::GetCardRequest { mailbox: owner.mailbox().to_vec() };
     let got = client.calls.get_card(request).await.map_err(saw("GetCard"))?.into_inner();
-    check(got.seq == 5 && got.blob == [7; 2048], || "another drop than was put".to_owned())
+    check(got.seq == 5 && got.blob == [7; 2048], || "a different drop than was put".to_owned())
 }
 
 pub(super) async fn drop_unregistered(ctx: &mut Ctx) -> Judged {
@@ -124,8 +124,8 @@ async fn purge_many(ctx: &mut Ctx) -> Judged {
     let keys = vec![key.to_vec()];
     client.calls.purge(v1::PurgeRequest { keys }).await.map_err(saw("Purge"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got = pulling.map_err(saw("an honest proof"))?.envelope().await.map_err(saw("one"))?;
-    check(got.envelope == last.bytes(), || "a purged envelope came".to_owned())
+    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("one"))?;
+    check(got.envelope == last.bytes(), || "a purged envelope arrived".to_owned())
 }
 
 /// A key that forgets something and one that does not.
@@ -160,9 +160,10 @@ async fn drop_other(ctx: &mut Ctx, change: fn(&mut v1::PutCardRequest)) -> Judge
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-purge.many", "RLY-44",
-        "A purge key of 64 envelopes. All of them are forgotten, and no other.", purge_many),
+        "A purge key shared by 64 envelopes. All of them are deleted, and no others.", purge_many),
     script!("relay-purge.silent", "RLY-45",
-        "A key that forgets something and one that does not. The same answer.", purge_silent),
+        "A purge key that deletes something and one that does not. Both get the same answer.",
+        purge_silent),
     script!("relay-card.other-blob", "RLY-04",
         "A drop whose signature is over another blob. UNAUTHENTICATED.",
         drop_other, |r: &mut v1::PutCardRequest| r.blob[9] ^= 1),

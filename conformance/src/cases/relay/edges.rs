@@ -25,7 +25,9 @@ async fn largest(ctx: &mut Ctx) -> Judged {
     envelope.ext = vec![7; 256];
     envelope.sealed.resize(1_136 + 65_536, 7);
     let request = v1::SyncRequest { stamp: vec![7; 64], envelope: envelope.bytes() };
-    check(request.envelope.len() == 67_017, || "the suite's largest is another".to_owned())?;
+    check(request.envelope.len() == 67_017, || {
+        "the suite's largest envelope has a different size".to_owned()
+    })?;
     fate(&mut client, request, Fate::Stored).await
 }
 
@@ -220,7 +222,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.expiry-within", "RLY-12",
         "Expiries 22 hours ago, now, and 15 days ahead. STORED.", expiry_within),
     script!("relay-sync.malformed-first", "RLY-11",
-        "A byte behind an envelope that has expired, for a mailbox that is not known. MALFORMED.",
+        "A trailing byte after an envelope that has expired, for an unknown mailbox. MALFORMED.",
         first_fault, |e: &mut Envelope, now: u64| {
             e.expires_at = now / HOUR_MS * HOUR_MS - 26 * HOUR_MS;
             let mut bytes = e.bytes();
@@ -228,7 +230,7 @@ pub const SCRIPTS: &[Script] = &[
             bytes
         }, Malformed),
     script!("relay-sync.expiry-first", "RLY-12",
-        "An envelope that has expired, for a mailbox that is not known. EXPIRY.",
+        "An envelope that has expired, for an unknown mailbox. EXPIRY.",
         first_fault, |e: &mut Envelope, now: u64| {
             e.expires_at = now / HOUR_MS * HOUR_MS - 26 * HOUR_MS;
             e.bytes()
@@ -236,9 +238,9 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.same-at-once", "RLY-15",
         "Four streams with the same envelope. One STORED, three DUPLICATE.", same_at_once),
     script!("relay-sync.half-message", "RLY-22",
-        "A request that ends before its last byte. The envelope is not there.", half_message),
+        "A request that is truncated by one byte. The envelope is not stored.", half_message),
     script!("relay-sync.stamp-others", "RLY-16",
-        "Stamps of another deposit key, of 15 and of 17 bytes. They count as none.",
+        "Stamps from another deposit key, of 15 bytes and of 17 bytes. They count as no stamp.",
         other_stamps),
     script!("relay-purge.oversize", "RLY-43",
         "4,000 keys, in a message of more than 131,072 bytes. OUT_OF_RANGE.", oversize, true),
@@ -249,7 +251,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-card.newer", "RLY-49",
         "A newer drop, and another of the same sequence. STORED and OLD.", newer),
     script!("relay-card.read-as-put", "RLY-51",
-        "A drop that took an older one's place. It is read as it was put, and verifies.", newer),
+        "A drop that replaced an older one. It is read unchanged, and verifies.", newer),
     script!("relay-card.length-first", "RLY-46",
         "An empty blob and a bad signature. INVALID_ARGUMENT, which is checked first.",
         drop_order, 0, Code::InvalidArgument),

@@ -28,7 +28,9 @@ async fn challenges(ctx: &mut Ctx) -> Judged {
         };
         seen.push(challenge);
     }
-    check(seen[0].challenge != seen[1].challenge, || "one challenge for two".to_owned())?;
+    check(seen[0].challenge != seen[1].challenge, || {
+        "two streams got the same challenge".to_owned()
+    })?;
     check(seen.iter().all(|c| c.challenge.len() == 32 && c.epoch == seen[0].epoch), || {
         "not 32 bytes, or another epoch".to_owned()
     })
@@ -76,7 +78,7 @@ async fn new_mailboxes(ctx: &mut Ctx) -> Judged {
             }
         }
     }
-    Err(Verdict::Fail("128 new mailboxes of one address were registered".to_owned()))
+    Err(Verdict::Fail("128 new mailboxes from one address were registered".to_owned()))
 }
 
 /// Several depositors at once while the owner listens.
@@ -85,7 +87,7 @@ async fn concurrent(ctx: &mut Ctx) -> Judged {
     const EACH: usize = 16;
     let (mut client, owner) = registered(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let mut expected = std::collections::BTreeSet::new();
     let mut depositing = tokio::task::JoinSet::new();
     for _ in 0..STREAMS {
@@ -108,7 +110,7 @@ async fn concurrent(ctx: &mut Ctx) -> Judged {
     for _ in 0..STREAMS * EACH {
         let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
         check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
-        check(expected.remove(&got.envelope), || "twice, or never deposited".to_owned())?;
+        check(expected.remove(&got.envelope), || "duplicated, or never deposited".to_owned())?;
         last = got.seq;
     }
     while let Some(deposited) = depositing.join_next().await {
@@ -124,7 +126,7 @@ async fn sequences(ctx: &mut Ctx) -> Judged {
     for _ in 0..3 {
         good_deposit(ctx, &mut client, &owner).await?;
         let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("an honest proof"))?;
+        let mut pulling = pulling.map_err(saw("a valid proof"))?;
         let got = pulling.envelope().await.map_err(saw("an envelope"))?;
         check(got.seq > last, || format!("sequence {} after {last}", got.seq))?;
         last = got.seq;
@@ -145,7 +147,7 @@ async fn window(ctx: &mut Ctx) -> Judged {
     }
     client.deposit(requests).await.1.map_err(saw("deposits"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let mut last = 0;
     for _ in 0..WINDOW {
         last = pulling.envelope().await.map_err(saw("an envelope of the window"))?.seq;
@@ -168,7 +170,7 @@ async fn window(ctx: &mut Ctx) -> Judged {
 async fn empty(ctx: &mut Ctx) -> Judged {
     let (mut client, emptied, _) = three(ctx).await?;
     let pulling = client.pull(&emptied, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     for _ in 0..3 {
         let got = pulling.envelope().await.map_err(saw("an envelope"))?;
         pulling.ack(&pulling.epoch.clone(), got.seq).await;
@@ -178,13 +180,13 @@ async fn empty(ctx: &mut Ctx) -> Judged {
     let mut until = Vec::new();
     for who in [&emptied, &unknown] {
         let pulling = client.pull(who, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("an honest proof"))?;
+        let mut pulling = pulling.map_err(saw("a valid proof"))?;
         until.push(pulling.registered_until);
         // Nothing stands before the first live one.
         let (live, _) = who.envelope(ctx.now(), &mut ctx.fresh);
         fate(&mut client, stamped(who, &live), Fate::Stored).await?;
         let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
-        check(got.envelope == live.bytes(), || "something came before it".to_owned())?;
+        check(got.envelope == live.bytes(), || "something arrived before it".to_owned())?;
         let end = pulling.close().await.map_err(saw("closing"))?;
         check(end == Some(PullEndReason::Closed as i32), || format!("ended with {end:?}"))?;
     }
@@ -202,7 +204,7 @@ async fn takes_nothing(ctx: &mut Ctx) -> Judged {
         fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
     }
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     tokio::time::sleep(Duration::from_secs(65)).await;
     for _ in 0..=COUNT {
         match pulling.next().await {
@@ -214,30 +216,31 @@ async fn takes_nothing(ctx: &mut Ctx) -> Judged {
             }
         }
     }
-    Err(Verdict::Fail("a stream that nobody read for 65 s goes on".to_owned()))
+    Err(Verdict::Fail("a stream that was not read for 65 s is still open".to_owned()))
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-pull.challenges", "RLY-27",
-        "Two streams. Each begins with 32 bytes that the other has not.", challenges),
+        "Two streams. Each begins with its own 32-byte challenge.", challenges),
     script!("relay-pull.no-proof", "RLY-28",
         "No proof for 40 s. DEADLINE_EXCEEDED.", no_proof).slow(),
     script!("relay-pull.mailboxes", "RLY-32",
-        "A third mailbox where two are taken. RESOURCE_EXHAUSTED; the first is served.",
+        "A third mailbox when the limit is two. RESOURCE_EXHAUSTED; the first is still served.",
         mailboxes).managed(),
     script!("relay-limits.new-mailboxes", "RLY-62",
-        "128 new mailboxes of one address. RESOURCE_EXHAUSTED at last; the first is served.",
+        "128 new mailboxes from one address. Eventually RESOURCE_EXHAUSTED; the first is still \
+         served.",
         new_mailboxes).managed().slow(),
     script!("relay-pull.concurrent", "RLY-35",
-        "Four streams deposit while the owner listens. Sequences rise, and none is missing.",
+        "Four streams deposit while the owner pulls. Sequences increase, and none is missing.",
         concurrent),
     script!("relay-pull.sequences", "RLY-36",
         "Stored and acknowledged, three times. Each sequence is larger than the last.",
         sequences),
     script!("relay-pull.window", "RLY-38",
-        "260 envelopes. 256 come, the others after the acknowledgement.", window),
+        "260 envelopes. 256 arrive, and the rest follow the acknowledgement.", window),
     script!("relay-pull.empty", "RLY-39",
         "A mailbox that was emptied and one that is new. Both streams look the same.", empty),
     script!("relay-pull.takes-nothing", "RLY-63",

@@ -13,13 +13,13 @@ use crate::verdict::Verdict;
 
 pub(super) async fn restart(target: &mut Spawned) -> Judged {
     let started = target.restart().await;
-    started.map_err(|error| Verdict::Fail(format!("it does not start again: {error}")))
+    started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))
 }
 
 pub(super) async fn pull(ctx: &mut Ctx, owner: &Owner) -> Result<Pulling, Verdict> {
     let mut client = Client::connect(ctx).await?;
     let pulling = client.pull(owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("an honest proof"))
+    pulling.map_err(saw("a valid proof"))
 }
 
 /// What comes first for the owner is a new envelope, with a sequence above `last`.
@@ -55,7 +55,7 @@ async fn unanswered(ctx: &mut Ctx) -> Judged {
         for (id, fate) in &fates {
             let known = before.contains_key(id);
             check(*fate == Fate::Duplicate || !known && *fate == Fate::Stored, || {
-                format!("{fate:?} for an envelope whose receipt came before: {known}")
+                format!("{fate:?} for an envelope whose receipt arrived before: {known}")
             })?;
         }
         let mut pulling = pull(ctx, &owner).await?;
@@ -63,7 +63,7 @@ async fn unanswered(ctx: &mut Ctx) -> Judged {
             again.into_iter().map(|request| request.envelope).collect();
         for _ in 0..COUNT {
             let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
-            check(expected.remove(&got.envelope), || "an envelope came twice".to_owned())?;
+            check(expected.remove(&got.envelope), || "an envelope arrived twice".to_owned())?;
         }
     }
     Ok(())
@@ -94,7 +94,7 @@ async fn before_ack(ctx: &mut Ctx) -> Judged {
         let mut pulling = pull(ctx, &owner).await?;
         for bytes in &sent {
             let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
-            check(&got.envelope == bytes, || "another envelope, or order".to_owned())?;
+            check(&got.envelope == bytes, || "a different envelope or order".to_owned())?;
         }
         restart(&mut target).await?;
     }
@@ -157,27 +157,28 @@ async fn same_relay(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.kill-unanswered", "RLY-22",
-        "Three times: SIGKILL while 32 are deposited, then the same again. Each comes once.",
+        "Three times: SIGKILL during 32 deposits, which are then repeated. Each envelope arrives \
+         once.",
         unanswered).managed(),
     script!("relay-pull.kill-after-opened", "RLY-33",
         "SIGKILL right after PullOpened. Mailbox and deposit key are registered.",
         after_opened).managed(),
     script!("relay-pull.kill-before-ack", "RLY-24",
-        "Twice: three are fetched, SIGKILL before an acknowledgement. All come again.",
+        "Twice: three are fetched, SIGKILL before an acknowledgement. All arrive again.",
         before_ack).managed(),
     script!("relay-pull.kill-after-ack", "RLY-42",
-        "Three are acknowledged, SIGKILL after CLOSED. None comes again.",
+        "Three are acknowledged, SIGKILL after CLOSED. None arrives again.",
         after_ack).managed(),
     script!("relay-pull.kill-sequences", "RLY-36",
-        "SIGKILL after all was acknowledged. The next sequence is larger.",
+        "SIGKILL after everything was acknowledged. The next sequence is higher.",
         after_ack).managed(),
     script!("relay-purge.kill-after-answer", "RLY-44",
-        "SIGKILL right after the answer to Purge. The envelope stays forgotten.",
+        "SIGKILL right after the answer to Purge. The envelope stays deleted.",
         after_purge).managed(),
     script!("relay-card.kill-after-stored", "RLY-50",
         "SIGKILL right after STORED. The drop is there, and an older one is OLD.",
         after_put).managed(),
     script!("relay-info.kill", "RLY-07",
-        "SIGKILL and a start. The relay has the same key and the same epoch.",
+        "SIGKILL and restart. The relay has the same key and the same epoch.",
         same_relay).managed(),
 ];

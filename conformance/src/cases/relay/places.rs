@@ -30,7 +30,7 @@ async fn connections(ctx: &mut Ctx) -> Judged {
         let attacker = Attacker::new(OTHER, number, ctx.target);
         let mut connection = Connection::open(&attacker, 65_535).await.map_err(lost)?;
         let settings = timeout(ctx.deadline, connection.read_frame()).await;
-        let silent = |_| Verdict::Inconclusive("no SETTINGS within the deadline".to_owned());
+        let silent = |_| Verdict::Inconclusive("no SETTINGS before the deadline".to_owned());
         settings.map_err(silent)?.map_err(lost)?;
         held.push(connection);
     }
@@ -58,7 +58,7 @@ async fn connections(ctx: &mut Ctx) -> Judged {
         if matches!(timeout(ctx.deadline, served).await, Ok(Ok(_))) {
             return Ok(());
         }
-        check(Instant::now() < until, || "the end of two connections made no room".to_owned())?;
+        check(Instant::now() < until, || "closing two connections freed no slot".to_owned())?;
     }
 }
 
@@ -74,10 +74,10 @@ async fn silent(ctx: &mut Ctx) -> Judged {
     for (what, stream) in [("nothing", &mut nothing), ("12 bytes", &mut half)] {
         let mut rest = Vec::new();
         let ended = timeout(PATIENCE, stream.read_to_end(&mut rest)).await;
-        check(ended.is_ok(), || format!("a connection that said {what} is open after 15 s"))?;
+        check(ended.is_ok(), || format!("a connection that sent {what} is open after 15 s"))?;
     }
     check(start.elapsed() > Duration::from_secs(5), || {
-        "closed before the 10 s in which an honest client may be slow".to_owned()
+        "closed before the 10 s that a slow client is allowed".to_owned()
     })?;
     registered(ctx).await.map(drop)
 }
@@ -140,22 +140,24 @@ async fn longer_authority(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-limits.connections", "RLY-58",
-        "A third connection of an address that may have two. It is closed, until one ends.",
+        "A third connection from an address that is limited to two. It is closed until another \
+         one ends.",
         connections).managed(),
     script!("relay-limits.silent", "RLY-59",
-        "Connections that say nothing, or twelve bytes. Closed after 10 s.", silent).slow(),
+        "Connections that send nothing, or twelve bytes. They are closed after 10 s.",
+        silent).slow(),
     script!("relay-limits.calls", "RLY-60",
         "Twenty calls on one connection. Sixteen are opened.", calls),
     script!("relay-info.authority-empty", "RLY-05",
-        "GetInfo for an authority without bytes. INVALID_ARGUMENT, or not the relay's own.",
+        "GetInfo for an empty authority. INVALID_ARGUMENT, or refused as not the relay's own.",
         authority, b""),
     script!("relay-info.authority-cut", "RLY-05",
-        "GetInfo for an authority that announces more than there is. Refused.",
+        "GetInfo for an authority whose length exceeds its data. Refused.",
         authority, b"\x01\x09127.0.0"),
     script!("relay-info.authority-port", "RLY-05",
         "GetInfo for port 0. Refused.", authority, b"\x01\x09127.0.0.1\x00\x00"),
     script!("relay-info.authority-kind", "RLY-05",
         "GetInfo for an authority of kind 3. Refused.", authority, b"\x03\x09127.0.0.1\x20\xfb"),
     script!("relay-info.authority-longer", "RLY-05",
-        "GetInfo for the relay's own authority and a byte more. Refused.", longer_authority),
+        "GetInfo for the relay's own authority with a trailing byte. Refused.", longer_authority),
 ];

@@ -77,7 +77,7 @@ async fn replayed(ctx: &mut Ctx) -> Judged {
         let made = client.proof(&owner, ProofFault::None, &challenge.challenge, rng);
         proof(kept.insert(made).clone())
     });
-    first.await.map_err(saw("an honest proof"))?;
+    first.await.map_err(saw("a valid proof"))?;
     let kept = kept.ok_or_else(|| Verdict::Error("no proof was made".to_owned()))?;
     let again = client.pull_first(|_, _| proof(kept)).await;
     expect_code(again, Code::Unauthenticated)?;
@@ -93,7 +93,7 @@ async fn second_proof(ctx: &mut Ctx) -> Judged {
         let made = client.proof(&owner, ProofFault::None, &challenge.challenge, rng);
         proof(kept.insert(made).clone())
     });
-    let mut pulling = first.await.map_err(saw("an honest proof"))?;
+    let mut pulling = first.await.map_err(saw("a valid proof"))?;
     pulling.send(v1::PullRequest { step: kept.map(Step::Proof) }).await;
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     Client::connect(ctx).await.map(drop)
@@ -120,7 +120,7 @@ async fn key_kept(ctx: &mut Ctx) -> Judged {
 async fn not_superseded(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let other = client.pull(&owner, ProofFault::Signature, &mut ctx.fresh).await;
     expect_code(other, Code::Unauthenticated)?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -136,7 +136,7 @@ async fn two_owners(ctx: &mut Ctx) -> Judged {
     let mut streams = Vec::new();
     for owner in &owners {
         let pulling = client.pull(owner, ProofFault::None, &mut ctx.fresh).await;
-        streams.push(pulling.map_err(saw("an honest proof"))?);
+        streams.push(pulling.map_err(saw("a valid proof"))?);
     }
     let mut expected = [Vec::new(), Vec::new()];
     for _ in 0..4 {
@@ -149,7 +149,9 @@ async fn two_owners(ctx: &mut Ctx) -> Judged {
     for (pulling, expected) in streams.iter_mut().zip(&expected) {
         for bytes in expected {
             let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
-            check(&got.envelope == bytes, || "another's envelope, or order".to_owned())?;
+            check(&got.envelope == bytes, || {
+                "another mailbox's envelope, or a different order".to_owned()
+            })?;
         }
     }
     Ok(())
@@ -169,7 +171,7 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
     }
     client.deposit(requests).await.1.map_err(saw("deposits"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let fits = WINDOW_BYTES / length;
     let (mut came, mut last) = (0, 0);
     // What more there is comes at once: the first that is missing shows the window. A relay
@@ -182,9 +184,9 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
             Err(_) => break,
         }
         came += 1;
-        check(came <= fits, || format!("{came} envelopes of {length} bytes are on their way"))?;
+        check(came <= fits, || format!("{came} envelopes of {length} bytes are in flight"))?;
     }
-    check(came + 1 >= fits, || format!("only {came} of {fits} envelopes came"))?;
+    check(came + 1 >= fits, || format!("only {came} of {fits} envelopes arrived"))?;
     pulling.ack(&pulling.epoch.clone(), last).await;
     for _ in came..ALL {
         pulling.envelope().await.map_err(saw("an envelope after the acknowledgement"))?;
@@ -196,7 +198,7 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
 async fn ack_less(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let mut seqs = Vec::new();
     for _ in 0..3 {
         seqs.push(pulling.envelope().await.map_err(saw("an envelope"))?.seq);
@@ -208,16 +210,15 @@ async fn ack_less(ctx: &mut Ctx) -> Judged {
     let end = pulling.close().await.map_err(saw("a smaller acknowledgement"))?;
     check(end == Some(PullEndReason::Closed as i32), || format!("ended with {end:?}"))?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let got =
-        pulling.map_err(saw("an honest proof"))?.envelope().await.map_err(saw("the third"))?;
-    check(got.envelope == sent[2], || "an acknowledged envelope came again".to_owned())
+    let got = pulling.map_err(saw("a valid proof"))?.envelope().await.map_err(saw("the third"))?;
+    check(got.envelope == sent[2], || "an acknowledged envelope arrived again".to_owned())
 }
 
 /// What was not sent on this stream, though it was on another, cannot be acknowledged.
 async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, _) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let mut last = 0;
     for _ in 0..3 {
         last = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
@@ -226,7 +227,7 @@ async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
     pulling.close().await.map_err(saw("closing"))?;
     // Nothing is held, so nothing is sent: even what was good before is too much.
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     pulling.ack(&pulling.epoch.clone(), last).await;
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     Client::connect(ctx).await.map(drop)
@@ -236,7 +237,7 @@ async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
 async fn ack_short_epoch(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, _) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    let mut pulling = pulling.map_err(saw("an honest proof"))?;
+    let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let seq = pulling.envelope().await.map_err(saw("an envelope"))?.seq;
     pulling.ack(&pulling.epoch[..15], seq).await;
     loop {
@@ -255,9 +256,9 @@ async fn reset(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     for _ in 0..2 {
         let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-        let mut pulling = pulling.map_err(saw("an honest proof"))?;
+        let mut pulling = pulling.map_err(saw("a valid proof"))?;
         let got = pulling.envelope().await.map_err(saw("an envelope"))?;
-        check(got.envelope == sent[0], || "an envelope that nobody acknowledged is gone".into())?;
+        check(got.envelope == sent[0], || "an unacknowledged envelope is gone".into())?;
     }
     Ok(())
 }
@@ -269,16 +270,16 @@ use Signed::{After, Before};
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-pull.other-nonce", "RLY-03",
-        "Another client nonce than was signed. UNAUTHENTICATED.",
+        "A client nonce that differs from the signed one. UNAUTHENTICATED.",
         refused, Before, |p: &mut v1::PullProof| p.client_nonce[5] ^= 1, Unauthenticated),
     script!("relay-pull.other-consumer", "RLY-03",
-        "Another consumer than was signed. UNAUTHENTICATED.",
+        "A consumer that differs from the signed one. UNAUTHENTICATED.",
         refused, Before, |p: &mut v1::PullProof| p.consumer = vec![7; 8], Unauthenticated),
     script!("relay-pull.other-deposit-key", "RLY-03",
-        "Another deposit key than was signed. UNAUTHENTICATED.",
+        "A deposit key that differs from the signed one. UNAUTHENTICATED.",
         refused, Before, |p: &mut v1::PullProof| p.deposit_key[5] ^= 1, Unauthenticated),
     script!("relay-pull.no-deposit-key", "RLY-03",
-        "A deposit key was signed and is not there. UNAUTHENTICATED.",
+        "A deposit key is signed but omitted. UNAUTHENTICATED.",
         refused, Before, |p: &mut v1::PullProof| p.deposit_key.clear(), Unauthenticated),
     script!("relay-pull.consumer", "RLY-03",
         "A consumer that is not zero, and signed. The stream is opened.", consumer),
@@ -312,21 +313,24 @@ pub const SCRIPTS: &[Script] = &[
             if let Some(last) = p.authority.last_mut() { *last ^= 1; }
         }, FailedPrecondition),
     script!("relay-pull.deposit-key-kept", "RLY-16",
-        "A later proof without a deposit key. Stamps of the registered one count still.",
+        "A later proof without a deposit key. Stamps from the registered key still count.",
         key_kept),
     script!("relay-pull.not-superseded", "RLY-34",
-        "A newer stream whose proof fails. The older one goes on.", not_superseded),
+        "A newer stream whose proof fails. The older one continues.", not_superseded),
     script!("relay-pull.two-owners", "RLY-37",
-        "Two mailboxes on one connection. Each stream has its own, in order.", two_owners),
+        "Two mailboxes on one connection. Each stream gets its own envelopes, in order.",
+        two_owners),
     script!("relay-pull.window-bytes", "RLY-38",
-        "70 envelopes of 66 KiB. No more than 4 MiB come before an acknowledgement.",
+        "70 envelopes of 66 KiB. No more than 4 MiB arrive before an acknowledgement.",
         window_bytes),
     script!("relay-pull.ack-less", "RLY-42",
-        "Two are acknowledged, then one, then none. The smaller ones are ignored.", ack_less),
+        "Acknowledgements of two envelopes, then one, then none. The lower ones are ignored.",
+        ack_less),
     script!("relay-pull.ack-elsewhere", "RLY-41",
         "A sequence that only an earlier stream has sent. INVALID_ARGUMENT.", ack_not_sent_here),
     script!("relay-pull.ack-short-epoch", "RLY-41",
         "An epoch of 15 bytes. INVALID_ARGUMENT.", ack_short_epoch),
     script!("relay-pull.reset", "RLY-24",
-        "Streams that are reset without an acknowledgement. All envelopes are there.", reset),
+        "Streams that are reset without an acknowledgement. All envelopes are still stored.",
+        reset),
 ];

@@ -20,7 +20,7 @@ const FULL: i32 = DepositRefusal::Full as i32;
 async fn another(ctx: &mut Ctx, client: &mut Client) -> Result<Owner, crate::verdict::Verdict> {
     let owner = Owner::new(&mut ctx.fresh);
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
-    pulling.map_err(saw("an honest proof"))?.close().await.map_err(saw("closing a Pull"))?;
+    pulling.map_err(saw("a valid proof"))?.close().await.map_err(saw("closing a Pull"))?;
     Ok(owner)
 }
 
@@ -62,7 +62,9 @@ async fn unknown_owners(ctx: &mut Ctx) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let (held, reason) = fill(ctx, &mut client, &owner, true).await?;
     check(reason == FULL, || format!("reason {reason}, not FULL"))?;
-    check(held <= 3 * MIB, || format!("{held} of 4 MiB are held for who has not come"))?;
+    check(held <= 3 * MIB, || {
+        format!("{held} of 4 MiB are held for an owner who has not connected")
+    })?;
     let _opened = pull(ctx, &owner).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
@@ -87,12 +89,12 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.young", "RLY-78",
         "A quota of 64 MiB, filled on the mailbox's first day. FULL at 7 MiB.", young).managed(),
     script!("relay-sync.one-address", "RLY-79",
-        "Two mailboxes of one address are filled. FULL at an eighth of the store; others are \
+        "Two mailboxes from one address are filled. FULL at an eighth of the store; others are \
          served.", one_address).managed(),
     script!("relay-sync.unknown-owners", "RLY-80",
-        "A mailbox whose owner has not come since the start. FULL at three quarters of the \
-         store, until the owner comes.", unknown_owners).managed(),
+        "A mailbox whose owner has not connected since startup. FULL at three quarters of the \
+         store, until the owner connects.", unknown_owners).managed(),
     script!("relay-times.mailboxes-of-one", "RLY-81",
-        "A 65th mailbox of one address, of 512 in all, an hour later. RESOURCE_EXHAUSTED; \
+        "A 65th mailbox from one address, of 512 in all, an hour later. RESOURCE_EXHAUSTED; \
          others are registered.", mailboxes).shim(),
 ];

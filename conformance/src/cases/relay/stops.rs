@@ -71,9 +71,9 @@ async fn ack_unanswered(ctx: &mut Ctx) -> Judged {
     let mut pulling = pull(ctx, &owner).await?;
     let first = pulling.envelope().await.map_err(saw("an envelope after the restart"))?;
     let at = seqs.iter().position(|seq| *seq == first.seq);
-    check(at == Some(0) || at == Some(2), || format!("{at:?} is the first that comes"))?;
+    check(at == Some(0) || at == Some(2), || format!("{at:?} is the first that arrives"))?;
     check(Some(&first.envelope) == at.and_then(|at| sent.get(at)), || {
-        "other bytes than were stored".to_owned()
+        "different bytes than were stored".to_owned()
     })
 }
 
@@ -179,12 +179,12 @@ async fn terminated(ctx: &mut Ctx) -> Judged {
     }
     std::mem::drop(pulling);
     let status = target.terminate().await.map_err(of_process("after SIGTERM"))?;
-    check(status.success(), || format!("after SIGTERM it ended with {status}"))?;
-    target.start().await.map_err(of_process("a start after SIGTERM"))?;
+    check(status.success(), || format!("after SIGTERM the relay exited with {status}"))?;
+    target.start().await.map_err(of_process("a restart after SIGTERM"))?;
     let mut pulling = pull(ctx, &owner).await?;
     for bytes in &sent {
         let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
-        check(&got.envelope == bytes, || "another envelope than was stored".to_owned())?;
+        check(&got.envelope == bytes, || "a different envelope than was stored".to_owned())?;
     }
     Ok(())
 }
@@ -199,7 +199,7 @@ async fn suspended(ctx: &mut Ctx) -> Judged {
     let (mut cut, request) = (client.clone(), stamped(&owner, &envelope));
     let depositing = tokio::spawn(async move { fate(&mut cut, request, Fate::Stored).await });
     let early = tokio::time::timeout(Duration::from_millis(300), pulling.next()).await;
-    check(early.is_err(), || "SIGSTOP did not stop it".to_owned())?;
+    check(early.is_err(), || "SIGSTOP did not stop the relay".to_owned())?;
     target.signal(Signal::CONT).map_err(of_process("SIGCONT"))?;
     depositing.await.map_err(|error| Verdict::Error(error.to_string()))??;
     let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
@@ -210,13 +210,13 @@ async fn suspended(ctx: &mut Ctx) -> Judged {
 async fn second_start(ctx: &mut Ctx) -> Judged {
     let target = ctx.own_target(&json!({})).await?;
     let (mut client, owner, sent) = three(ctx).await?;
-    let status = target.start_twice().await.map_err(of_process("a second start"))?;
-    check(!status.success(), || "a second start ended with 0".to_owned())?;
+    let status = target.start_twice().await.map_err(of_process("a second instance"))?;
+    check(!status.success(), || "a second instance exited with 0".to_owned())?;
     let mut pulling = pull(ctx, &owner).await?;
     let mut last = 0;
     for bytes in &sent {
         let got = pulling.envelope().await.map_err(saw("a stored envelope"))?;
-        check(&got.envelope == bytes, || "another envelope than was stored".to_owned())?;
+        check(&got.envelope == bytes, || "a different envelope than was stored".to_owned())?;
         last = got.seq;
     }
     let (live, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -231,7 +231,7 @@ async fn put_back(ctx: &mut Ctx) -> Judged {
     let (_, owner, sent) = three(ctx).await?;
     target.terminate().await.map_err(of_process("SIGTERM"))?;
     let copy = target.folder.with_extension("copy");
-    let disk = |error: io::Error| Verdict::Error(format!("a copy of the folder: {error}"));
+    let disk = |error: io::Error| Verdict::Error(format!("cannot copy the directory: {error}"));
     copy_folder(&target.folder, &copy).map_err(disk)?;
     target.start().await.map_err(of_process("a start"))?;
     let mut client = Client::connect(ctx).await?;
@@ -246,11 +246,11 @@ async fn put_back(ctx: &mut Ctx) -> Judged {
     fs::remove_dir_all(&target.folder).map_err(disk)?;
     copy_folder(&copy, &target.folder).map_err(disk)?;
     target.set(&json!({ "restored": true })).map_err(disk)?;
-    target.start().await.map_err(of_process("a start with what was put back"))?;
+    target.start().await.map_err(of_process("a start from the restored copy"))?;
     let mut pulling = pull(ctx, &owner).await?;
-    check(pulling.epoch != epoch, || "the epoch is that of what was lost".to_owned())?;
+    check(pulling.epoch != epoch, || "the epoch is unchanged after the restore".to_owned())?;
     for bytes in &sent {
-        let got = pulling.envelope().await.map_err(saw("an envelope that was put back"))?;
+        let got = pulling.envelope().await.map_err(saw("a restored envelope"))?;
         check(&got.envelope == bytes, || "another envelope".to_owned())?;
     }
     // A sequence of the epoch that has ended says nothing here.
@@ -281,29 +281,32 @@ pub const SCRIPTS: &[Script] = &[
         "SIGKILL before the last byte of a request. The envelope is new after the restart.",
         half_request).managed(),
     script!("relay-pull.kill-unproved", "RLY-33",
-        "SIGKILL while a proof is judged. What was opened is registered; the rest can be.",
+        "SIGKILL while a proof is being verified. Opened mailboxes are registered; the others \
+         can be.",
         proof_unanswered).managed(),
     script!("relay-pull.kill-at-ack", "RLY-42",
-        "SIGKILL right after an acknowledgement of two. None or both come again.",
+        "SIGKILL right after an acknowledgement of two. None or both arrive again.",
         ack_unanswered).managed(),
     script!("relay-purge.kill-unanswered", "RLY-44",
-        "SIGKILL while a Purge is not answered. Both of its envelopes are there, or none.",
+        "SIGKILL before a Purge is answered. Both of its envelopes remain, or neither.",
         purge_unanswered).managed(),
     script!("relay-card.kill-unanswered", "RLY-50",
-        "SIGKILL while a newer drop is not answered. One of the two is read.",
+        "SIGKILL before a newer drop is answered. One of the two drops is read.",
         put_unanswered).managed(),
     script!("relay-card.kill-reading", "RLY-51",
         "SIGKILL while a drop is read, and after it. It is read again.", reading).managed(),
     script!("relay-pull.terminate", "RLY-24",
-        "SIGTERM. The stream ends with DRAIN, the process with 0; all three are there again.",
+        "SIGTERM. The stream ends with DRAIN and the process exits with 0; all three envelopes \
+         survive.",
         terminated).managed(),
     script!("relay-pull.suspend", "RLY-37",
-        "SIGSTOP, a deposit, SIGCONT. It is answered, and comes to the owner.",
+        "SIGSTOP, a deposit, SIGCONT. The deposit is answered and reaches the owner.",
         suspended).managed(),
     script!("relay-pull.second-start", "RLY-24",
-        "A second start in the same folder ends with an error. The first goes on.",
+        "A second instance in the same directory exits with an error. The first keeps running.",
         second_start).managed(),
     script!("relay-pull.put-back", "RLY-69",
-        "An earlier copy of the folder is put back. Another epoch; old sequences are refused.",
+        "An earlier copy of the directory is restored. The epoch changes; old sequences are \
+         refused.",
         put_back).managed(),
 ];

@@ -122,6 +122,6 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-limits.streams-of-one", "RLY-82",
         "One address opens 80 streams. No more than 64 are open.", of_one).managed(),
     script!("relay-limits.idle-streams", "RLY-83",
-        "All streams are taken by who leaves nothing. Somebody else's envelopes are stored.",
+        "Idle clients occupy all deposit streams. Another client's envelopes are still stored.",
         of_all).managed(),
 ];

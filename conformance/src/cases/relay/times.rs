@@ -24,13 +24,13 @@ async fn expired(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     good_deposit(ctx, &mut client, &owner).await?;
     let held = operator.control.counter("bytes").await?;
-    check(held > 0, || "it has stored an envelope and counts no bytes".to_owned())?;
+    check(held > 0, || "the relay has stored an envelope but counts no bytes".to_owned())?;
     operator.control.advance(ctx, LIFE_MS - 2 * HOUR_MS).await?;
     let before = operator.control.counter("bytes").await?;
-    check(before == held, || "it forgets an envelope before it expires".to_owned())?;
+    check(before == held, || "the relay deletes an envelope before it expires".to_owned())?;
     operator.control.advance(ctx, DAY_MS + 3 * HOUR_MS).await?;
     let after = operator.control.counter("bytes").await?;
-    check(after == 0, || format!("more than 24 h after they expired it holds {after} bytes"))
+    check(after == 0, || format!("more than 24 h after expiry the relay still holds {after} bytes"))
 }
 
 async fn unregistered(ctx: &mut Ctx) -> Judged {
@@ -40,10 +40,10 @@ async fn unregistered(ctx: &mut Ctx) -> Judged {
     check(count == 1, || format!("one mailbox is registered and {count} are counted"))?;
     operator.control.advance(ctx, REGISTERED_MS - DAY_MS).await?;
     let before = operator.control.counter("mailboxes").await?;
-    check(before == 1, || "it forgets a mailbox before its registration ends".to_owned())?;
+    check(before == 1, || "the relay deletes a mailbox before its registration ends".to_owned())?;
     operator.control.advance(ctx, 2 * DAY_MS).await?;
     let after = operator.control.counter("mailboxes").await?;
-    check(after == 0, || "a day after its registration ended it knows the mailbox".to_owned())
+    check(after == 0, || "a day after its registration ended the mailbox still exists".to_owned())
 }
 
 /// Nobody fetches an envelope until shortly before it expires.
@@ -54,7 +54,7 @@ async fn kept(ctx: &mut Ctx) -> Judged {
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
     operator.control.advance(ctx, LIFE_MS - 2 * HOUR_MS).await?;
     let got = pull(ctx, &owner).await?.envelope().await.map_err(saw("a stored envelope"))?;
-    check(got.envelope == envelope.bytes(), || "another envelope than was stored".to_owned())
+    check(got.envelope == envelope.bytes(), || "a different envelope than was stored".to_owned())
 }
 
 /// A registration ends while something is held, so that the mailbox is known still.
@@ -114,23 +114,23 @@ async fn old_drop(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-times.expired", "RLY-55",
-        "An envelope, 25 h after it expired. The relay holds no byte more.", expired).shim(),
+        "An envelope, 25 h after it expired. The relay has freed all its bytes.", expired).shim(),
     script!("relay-times.unregistered", "RLY-57",
-        "A mailbox without envelopes, 61 days after its proof. The relay has forgotten it.",
+        "An empty mailbox, 61 days after its proof. The relay has deleted it.",
         unregistered).shim(),
     script!("relay-times.kept", "RLY-24",
-        "An envelope that nobody fetches until an hour before it expires. It comes.",
+        "An envelope that is first fetched an hour before it expires. It arrives.",
         kept).shim(),
     script!("relay-times.lapsed", "RLY-14",
-        "A mailbox that holds something, 61 days after its proof. NO_ROOM; after another, STORED.",
+        "A non-empty mailbox, 61 days after its proof. NO_ROOM; after a new proof, STORED.",
         lapsed).shim(),
     script!("relay-times.lapsed-drop", "RLY-48",
-        "A drop of a mailbox 61 days after its proof. UNREGISTERED; after another, STORED.",
+        "A drop for a mailbox 61 days after its proof. UNREGISTERED; after a new proof, STORED.",
         lapsed).shim(),
     script!("relay-times.sequences", "RLY-36",
-        "A mailbox is forgotten after 61 days and registered again. Its next sequence is larger.",
+        "A mailbox is deleted after 61 days and registered again. Its next sequence is higher.",
         sequences).shim(),
     script!("relay-times.old-drop", "RLY-51",
-        "A drop 61 days after it was put, of an owner who came since. NOT_FOUND.",
+        "A drop 61 days after it was put, whose owner has connected since. NOT_FOUND.",
         old_drop).shim(),
 ];

@@ -53,14 +53,14 @@ impl Far {
     /// The card in the request that is left for her.
     async fn asked(&self) -> Result<Card, Verdict> {
         let left = left_for(public(&self.eve.intro_seed));
-        let (_, envelope) = self.relay.first("no request is left", PATIENCE, left).await?;
+        let (_, envelope) = self.relay.first("no request is deposited", PATIENCE, left).await?;
         let msg = Msg { envelope, ..Msg::default() };
         let written = Written::read(&msg, &self.eve.sealing_key(), &self.eve.identity());
         match written.map(|written| written.opened.body) {
             Some(Body::ContactRequest { card, .. }) => {
-                Card::read(&card).map_err(|r| Verdict::Fail(format!("its card: {r}")))
+                Card::read(&card).map_err(|r| Verdict::Fail(format!("the target's card: {r}")))
             }
-            _ => Err(Verdict::Fail("what is left for her is no request".to_owned())),
+            _ => Err(Verdict::Fail("the envelope deposited for her is not a request".to_owned())),
         }
     }
 }
@@ -87,10 +87,10 @@ async fn taken(ctx: &mut Ctx) -> Judged {
         "the request's card does not name the relay of the invite".to_owned()
     })?;
     let before = far.relay.calls(proof(&card)).len();
-    check(before >= 1, || "its contact mailbox is not registered there".to_owned())?;
+    check(before >= 1, || "the target's contact mailbox is not registered there".to_owned())?;
     user.restart(ctx).await?;
     let after = far.relay.wait(before + 1, PATIENCE, proof(&card)).await.len();
-    check(after > before, || "after a restart it does not fetch there".to_owned())
+    check(after > before, || "after a restart the target does not fetch there".to_owned())
 }
 
 /// On a link to her the stamp would be empty in any case (GSP-18).
@@ -104,7 +104,7 @@ async fn unstamped(ctx: &mut Ctx) -> Judged {
         _ => None,
     });
     check(stamps.iter().all(|(_, stamp)| stamp.is_empty()), || {
-        "the request that is left for her has a stamp".to_owned()
+        "the request deposited for her has a stamp".to_owned()
     })
 }
 
@@ -119,18 +119,21 @@ async fn registered_first(ctx: &mut Ctx) -> Judged {
     let far = Far::new(ctx).await?;
     far.added(&mut user).await?;
     let card = user.control.card().await?;
-    own.first("it does not prove its contact mailbox", PATIENCE, proof(&card)).await?;
+    own.first("the target does not prove its contact mailbox", PATIENCE, proof(&card)).await?;
     // Her card is read, so that the request could be made.
     let read = |call: &Call| matches!(call, Call::GetCard(_)).then_some(());
     far.relay.wait(1, PATIENCE / 3, read).await;
     let left = left_for(public(&far.eve.intro_seed));
     let early = far.relay.wait(1, PATIENCE / 3, &left).await;
     check(early.is_empty(), || {
-        "a request is left before a relay of its maker's has registered the mailbox".to_owned()
+        "a request is deposited before one of its sender's relays has registered the mailbox"
+            .to_owned()
     })?;
     own.behave(|manner| manner.opens = true);
     let card = far.asked().await?;
-    check(named(&card) == [own.entry()], || "its card does not name its own relay".to_owned())
+    check(named(&card) == [own.entry()], || {
+        "the target's card does not name its own relay".to_owned()
+    })
 }
 
 async fn not_named(ctx: &mut Ctx) -> Judged {
@@ -144,9 +147,9 @@ async fn not_named(ctx: &mut Ctx) -> Judged {
     let set = user.spawned.set(&settings(&[&own]));
     set.map_err(|error| Verdict::Error(error.to_string()))?;
     user.restart(ctx).await?;
-    own.first("it does not prove its contact mailbox", PATIENCE, proof(&card)).await?;
+    own.first("the target does not prove its contact mailbox", PATIENCE, proof(&card)).await?;
     let fetches = far.relay.wait(before + 1, PATIENCE, proof(&card)).await.len();
-    check(fetches > before, || "it does not fetch at the relay of the invite".to_owned())?;
+    check(fetches > before, || "the target does not fetch at the relay of the invite".to_owned())?;
     let until = std::time::Instant::now() + PATIENCE;
     loop {
         let relays = named(&user.control.card().await?);
@@ -155,7 +158,7 @@ async fn not_named(ctx: &mut Ctx) -> Judged {
         }
         check(std::time::Instant::now() < until, || {
             let count = relays.len();
-            format!("its card names {count} relays, and not the one that its user set alone")
+            format!("the target's card names {count} relays instead of only the configured one")
         })?;
         // The condition is the card; this only keeps the loop from spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
@@ -166,14 +169,16 @@ async fn not_named(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.of-invite", "REQ-29",
-        "An invite that names a relay, and none is set. The request's card names it, for good.",
+        "An invite names a relay, and none is configured. The request's card names it \
+         permanently.",
         taken).shim(),
     script!("relays.ask-no-stamp", "REQ-04",
-        "A request that is left at a relay. It has no stamp.", unstamped).shim(),
+        "A request that is deposited at a relay. It has no stamp.", unstamped).shim(),
     script!("relays.asks-when-registered", "REQ-30",
-        "An own relay that does not open. The request waits until it does.",
+        "The target's own relay does not open a stream. The request waits until it does.",
         registered_first).shim(),
     script!("relays.not-named", "REQ-31",
-        "A relay of an invite, then one that the user sets. The card names that one alone.",
+        "A relay from an invite, then one that the user configures. The card names only the \
+         latter.",
         not_named).shim(),
 ];

@@ -65,15 +65,16 @@ async fn newest_card(ctx: &mut Ctx) -> Judged {
     let ada = Person::contact(0);
     let (mut link, card) = away(ctx, &ada, &[&one]).await?;
     let first = writes(ctx, &ada, &mut link, &card).await?;
-    one.first("the receipt is not left at her relay", PATIENCE, receipt_of(&ada, &first)).await?;
+    one.first("the receipt is not deposited at her relay", PATIENCE, receipt_of(&ada, &first))
+        .await?;
     let (mut link, card) = away(ctx, &ada, &[&two]).await?;
     let second = writes(ctx, &ada, &mut link, &card).await?;
     let of = receipt_of(&ada, &second);
-    let new = two.first("the receipt is not left at her new relay", PATIENCE, &of).await;
+    let new = two.first("the receipt is not deposited at her new relay", PATIENCE, &of).await;
     let wrong = one.calls(&of);
     over(ctx).await?;
     check(wrong.is_empty(), || {
-        "it is left at a relay that her newest card does not name".to_owned()
+        "the envelope is deposited at a relay that her newest card does not name".to_owned()
     })?;
     new.map(|_| ())
 }
@@ -86,13 +87,13 @@ async fn linked_alone(ctx: &mut Ctx) -> Judged {
     let (mut to_ben, bens) = away(ctx, &ben, &[&relay]).await?;
     // The relay is up when the receipt for Ada is made.
     let first = writes(ctx, &ben, &mut to_ben, &bens).await?;
-    relay.first("nothing is left at the relay", PATIENCE, receipt_of(&ben, &first)).await?;
+    relay.first("nothing is deposited at the relay", PATIENCE, receipt_of(&ben, &first)).await?;
     let text = writes(ctx, &ada, &mut link, &card).await?;
     let key = ada.sealing_key();
     let receipt = receipt_with(&mut link, &ada, &key, &text.message_id).await?;
     let came_at = std::time::Instant::now();
     let marker = writes(ctx, &ben, &mut to_ben, &bens).await?;
-    relay.first("the marker is not left", PATIENCE, receipt_of(&ben, &marker)).await?;
+    relay.first("the marker is not deposited", PATIENCE, receipt_of(&ben, &marker)).await?;
     let left = relay.calls(receipt_of(&ada, &text));
     let took = came_at.elapsed();
     answer(&mut link, &receipt.parcel(), AckResult::Stored).await;
@@ -100,7 +101,7 @@ async fn linked_alone(ctx: &mut Ctx) -> Judged {
     if took > Duration::from_millis(1_900) {
         return Err(Verdict::Inconclusive(format!("the marker took {took:?}")));
     }
-    check(left.is_empty(), || "it is left at a relay while she is linked".to_owned())
+    check(left.is_empty(), || "the envelope is deposited at a relay while she is linked".to_owned())
 }
 
 async fn first_relay(ctx: &mut Ctx) -> Judged {
@@ -109,13 +110,17 @@ async fn first_relay(ctx: &mut Ctx) -> Judged {
     let (mut link, card) = away(ctx, &ada, &[&one, &two]).await?;
     let (mut to_cyr, cyrs) = away(ctx, &cyr, &[&two]).await?;
     let text = writes(ctx, &ada, &mut link, &card).await?;
-    let at_once = one.first("it is not left at once", PATIENCE, receipt_of(&ada, &text)).await;
+    let at_once = one
+        .first("the envelope is not deposited immediately", PATIENCE, receipt_of(&ada, &text))
+        .await;
     let marker = writes(ctx, &cyr, &mut to_cyr, &cyrs).await?;
-    two.first("the marker is not left", PATIENCE, receipt_of(&cyr, &marker)).await?;
+    two.first("the marker is not deposited", PATIENCE, receipt_of(&cyr, &marker)).await?;
     let early = two.calls(receipt_of(&ada, &text));
     over(ctx).await?;
     at_once?;
-    check(early.is_empty(), || "it is left at the second relay at once, too".to_owned())
+    check(early.is_empty(), || {
+        "the envelope is also deposited at the second relay immediately".to_owned()
+    })
 }
 
 /// The first relay says nothing. When the second has its turn, and whether the first is let go.
@@ -127,9 +132,9 @@ async fn silent_relay(ctx: &mut Ctx, turn: bool) -> Judged {
     let (mut link, card) = away(ctx, &ada, &[&one, &two]).await?;
     let text = writes(ctx, &ada, &mut link, &card).await?;
     let of = || receipt_of(&ada, &text);
-    let (left, _) = one.first("it is not left at her relay", PATIENCE, of()).await?;
+    let (left, _) = one.first("the envelope is not deposited at her relay", PATIENCE, of()).await?;
     drop(link);
-    let second = two.first("the second relay has no turn", WHILE + PATIENCE, of()).await;
+    let second = two.first("the second relay is never tried", WHILE + PATIENCE, of()).await;
     let until = left + WHILE + PATIENCE;
     while one.connections.now() > 0 && tokio::time::Instant::now() < until {
         one.wait(usize::MAX, Duration::from_millis(200), of()).await;
@@ -137,11 +142,13 @@ async fn silent_relay(ctx: &mut Ctx, turn: bool) -> Judged {
     let gone = one.connections.now() == 0 || one.wait(2, Duration::ZERO, of()).await.len() > 1;
     over(ctx).await?;
     if !turn {
-        return check(gone, || "a relay that does not answer for 60 s is kept".to_owned());
+        return check(gone, || {
+            "the connection to a relay that is silent for 60 s stays open".to_owned()
+        });
     }
     let after = second?.0.duration_since(left);
     check(after >= WHILE - Duration::from_secs(1), || {
-        format!("the second relay has its turn after {after:?}")
+        format!("the second relay is tried after {after:?}")
     })
 }
 
@@ -165,7 +172,9 @@ async fn put_off(ctx: &mut Ctx) -> Judged {
             seen += 1;
             let after = pair[1].0.duration_since(pair[0].0);
             if after < AFTER {
-                early = Some(format!("after {reason:?} it is left again {after:?} later"));
+                early = Some(format!(
+                    "after {reason:?} the envelope is deposited again {after:?} later"
+                ));
             }
         }
     }
@@ -174,7 +183,9 @@ async fn put_off(ctx: &mut Ctx) -> Judged {
         return Err(Verdict::Fail(text));
     }
     if seen == 0 {
-        return Err(Verdict::Inconclusive("it is left at no relay again".to_owned()));
+        return Err(Verdict::Inconclusive(
+            "the envelope is not deposited again at any relay".to_owned(),
+        ));
     }
     Ok(())
 }
@@ -200,12 +211,16 @@ async fn sixteen(ctx: &mut Ctx) -> Judged {
     }
     let most = all.most().await;
     over(ctx).await?;
-    check(most <= 16, || format!("it was connected with {most} relays that are not its own"))?;
+    check(most <= 16, || {
+        format!("the target was connected to {most} relays that are not its own")
+    })?;
     // What was refused goes on with the next relay by a SHOULD alone (RLC-24), and whether the
     // first sixteen keep their places for a minute is the target's choice.
     let used = relays.iter().filter(|relay| !relay.calls(|_| Some(())).is_empty()).count();
     if used < 16 {
-        return Err(Verdict::Inconclusive(format!("it came to {used} relays only: {last:?}")));
+        return Err(Verdict::Inconclusive(format!(
+            "the target reached only {used} relays: {last:?}"
+        )));
     }
     Ok(())
 }
@@ -217,9 +232,10 @@ async fn relay_clock(ctx: &mut Ctx, ahead: i64) -> Judged {
     let (mut link, card) = away(ctx, &ada, &[&relay]).await?;
     // The relay is up, and has said its time, when the second receipt is made.
     let first = writes(ctx, &ada, &mut link, &card).await?;
-    relay.first("nothing is left at her relay", PATIENCE, receipt_of(&ada, &first)).await?;
+    relay.first("nothing is deposited at her relay", PATIENCE, receipt_of(&ada, &first)).await?;
     let second = writes(ctx, &ada, &mut link, &card).await?;
-    let found = relay.first("the second is not left", PATIENCE, receipt_of(&ada, &second)).await?;
+    let found =
+        relay.first("the second is not deposited", PATIENCE, receipt_of(&ada, &second)).await?;
     let (mut to_ben, bens) = meet(ctx, &ben, &Start::default()).await?;
     let text = writes(ctx, &ben, &mut to_ben, &bens).await?;
     let other = receipt_with(&mut to_ben, &ben, &ben.sealing_key(), &text.message_id).await?;
@@ -245,13 +261,15 @@ async fn not_believed(ctx: &mut Ctx, lie: Deposits) -> Judged {
     let doubtful = user.control.send(&ada, "by a relay that lies").await?;
     let left = |call: &Call| matches!(call, Call::Deposit { .. }).then_some(());
     check(relay.wait(2, PATIENCE, left).await.len() >= 2, || {
-        "the second message is not left at her relay".to_owned()
+        "the second message is not deposited at her relay".to_owned()
     })?;
     // What a lie does, it does within the time that the truth took; with a try behind it, it
     // has been judged.
     relay.wait(3, PATIENCE / 3, left).await;
     let (state, _) = user.control.state(&doubtful).await?;
-    check(state == "queued", || format!("by a receipt that is none it is shown as {state}"))?;
+    check(state == "queued", || {
+        format!("after an invalid receipt the message is shown as {state}")
+    })?;
     user.control.shows(&honest, "at relay").await
 }
 
@@ -269,54 +287,65 @@ async fn expiry(ctx: &mut Ctx) -> Judged {
     user.control.send(&ada, "by its clock").await?;
     let left = left_for(public(&ada.contact_seed));
     let found = relay.wait(2, PATIENCE, &left).await;
-    check(found.len() >= 2, || format!("it is left {} times, and not sealed again", found.len()))?;
+    check(found.len() >= 2, || {
+        format!("the message is deposited {} times without being resealed", found.len())
+    })?;
     let read = |bytes: &[u8]| Envelope::read(bytes).map_err(|r| Verdict::Fail(r.to_string()));
     let (first, second) = (read(&found[0].1)?, read(&found[1].1)?);
     let there = ctx.now() + ahead;
     check(first.expires_at < there && second.expires_at >= there, || {
-        format!("it expires at {}, and the relay's clock says {there}", second.expires_at)
+        format!("the envelope expires at {}, and the relay's clock says {there}", second.expires_at)
     })?;
     // Once more, and no more.
     let found = relay.wait(3, PATIENCE / 3, &left).await;
-    check(found.len() == 2, || "after a second EXPIRY it is sealed a third time".to_owned())
+    check(found.len() == 2, || {
+        "after a second EXPIRY the message is sealed a third time".to_owned()
+    })
 }
 
 /// All of them.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.newest-card", "RLC-13",
-        "Ada's newer card names another relay. Her receipt is left there and not at the former.",
+        "Ada's newer card names a different relay. Her receipt is deposited there and not at the \
+         old one.",
         newest_card),
     script!("relays.linked-alone", "RLC-14",
-        "Ada is linked and names a relay. Her receipt is not left there within 2 s; Ben's is.",
+        "Ada is linked and names a relay. Her receipt is not deposited there within 2 s; Ben's \
+         is.",
         linked_alone),
     script!("relays.first", "RLC-15",
-        "Ada names two relays. Her receipt is left at the first at once, and not at the second.",
+        "Ada names two relays. Her receipt is deposited at the first immediately, and not at the \
+         second.",
         first_relay),
     script!("relays.second", "RLC-15",
-        "The first relay says nothing. The second has its turn after 60 s.",
+        "The first relay is silent. The second is tried after 60 s.",
         silent_relay, true).slow(),
     script!("relays.unanswered", "RLC-28",
-        "A relay says nothing to an envelope. After 60 s the connection ends.",
+        "A relay does not answer a deposit. The connection ends after 60 s.",
         silent_relay, false).slow(),
     script!("relays.put-off", "RLC-16",
-        "FULL, NO_ROOM and BUSY for 2 s. The envelope is not left there again before.", put_off),
+        "FULL, NO_ROOM and BUSY with a retry after 2 s. The envelope is not deposited there \
+         again earlier.", put_off),
     script!("relays.sixteen", "RLC-21",
         "24 relays of three contacts, one after the other. At most 16 are connected at a time.",
         sixteen),
     script!("relays.clock-ahead", "RLC-25",
-        "Ada's relay is 10 days ahead. Receipts for her and for Ben expire by their clocks.",
+        "The clock of Ada's relay is 10 days ahead. Receipts for her and for Ben expire by their \
+         own clocks.",
         relay_clock, 10 * 24 * HOUR_MS as i64),
     script!("relays.receipt-signer", "RLY-02",
-        "A receipt that somebody else signed. The one before is at a relay, not this one.",
+        "A relay receipt signed by a wrong key. Only the previous message is shown as at a relay.",
         not_believed, Deposits::OtherSigner).shim(),
     script!("relays.receipt-missing", "RLY-26",
-        "A relay says nothing of an envelope. The one before is at a relay, not this one.",
+        "A relay does not answer a deposit. Only the previous message is shown as at a relay.",
         not_believed, Deposits::Silent).shim(),
     script!("relays.receipt-other", "DLV-15",
-        "A receipt of another envelope. The one before is at a relay, not this one.",
+        "A relay receipt for a different envelope. Only the previous message is shown as at a \
+         relay.",
         not_believed, Deposits::OtherEnvelope).shim(),
     script!("relays.expiry", "RLC-17",
-        "A relay 20 days ahead says EXPIRY, twice. The message is sealed once more, by its clock.",
+        "A relay whose clock is 20 days ahead answers EXPIRY twice. The message is resealed \
+         once, by that clock.",
         expiry).shim(),
 ];

@@ -63,7 +63,9 @@ async fn card_naming(ctx: &mut Ctx, relays: &[&Served]) -> Result<Card, Verdict>
             return Ok(card);
         }
         if Instant::now() > until {
-            return Err(Verdict::Inconclusive("its card does not name its relays".to_owned()));
+            return Err(Verdict::Inconclusive(
+                "the target's card does not name its relays".to_owned(),
+            ));
         }
         // A look now and then, and no busy loop of links.
         relays[0].wait(usize::MAX, Duration::from_millis(50), proof).await;
@@ -80,11 +82,11 @@ async fn registered_first(ctx: &mut Ctx) -> Judged {
     relay.behave(|manner| manner.opens = false);
     let _target = with_own(ctx, &[&relay]).await?;
     let proofs = relay.wait(2, PATIENCE, proof).await;
-    check(!proofs.is_empty(), || "no mailbox is proved at its own relay".to_owned())?;
+    check(!proofs.is_empty(), || "no mailbox is proved at the target's own relay".to_owned())?;
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     check(!names(&card, &relay), || {
-        "its card names a relay that has not registered its mailbox".to_owned()
+        "the target's card names a relay that has not registered its mailbox".to_owned()
     })?;
     relay.behave(|manner| manner.opens = true);
     let named = link
@@ -118,7 +120,7 @@ async fn deposit_key(ctx: &mut Ctx) -> Judged {
         format!("{} mailboxes were proved, not both of the card", proofs.len())
     })?;
     check(of(intro).iter().all(Vec::is_empty), || {
-        "the deposit key comes with the proof of the intro mailbox".to_owned()
+        "the deposit key arrives with the proof of the intro mailbox".to_owned()
     })?;
     check(of(contact).iter().all(|key| *key == deposit_key), || {
         "the contact mailbox is registered without the card's deposit key".to_owned()
@@ -133,7 +135,7 @@ async fn drops(ctx: &mut Ctx) -> Judged {
         let (of, seq) = (card.mailbox(kind).unwrap_or_default(), card.seq);
         move |call: &Call| put(call).filter(|put| put.mailbox == of && put.seq == seq)
     };
-    relay.first("its newest card is not put", PATIENCE, newest(1, &card)).await?;
+    relay.first("the target's newest card is not put", PATIENCE, newest(1, &card)).await?;
     relay.wait(1, PATIENCE, newest(0, &card)).await;
     let puts = relay.calls(put);
     let read_key = card.contact.as_ref().map(|part| part.read_key).unwrap_or_default();
@@ -143,7 +145,7 @@ async fn drops(ctx: &mut Ctx) -> Judged {
         let of: [u8; 32] = put.mailbox.as_slice().try_into().unwrap_or_default();
         let signature = put.signature.as_slice().try_into().unwrap_or([0; 64]);
         verify_drop(&of, put.seq, &put.blob, &signature)
-            .map_err(|r| Verdict::Fail(format!("a drop of the target: {r}")))?;
+            .map_err(|r| Verdict::Fail(format!("a drop from the target: {r}")))?;
         let opened = drop::open(&read_key, &of, put.seq, &put.blob);
         if of == mailbox(&card, 1)? {
             let bytes = opened.map_err(|r| Verdict::Fail(format!("the contact drop: {r}")))?;
@@ -153,7 +155,7 @@ async fn drops(ctx: &mut Ctx) -> Judged {
             })?;
             let held = Card::read(&bytes).map_err(|r| Verdict::Fail(r.to_string()))?;
             check(held.kind == 1 && held.identity == card.identity && held.seq == put.seq, || {
-                "the contact drop holds another card, or says another sequence".to_owned()
+                "the contact drop holds a different card or states a different sequence".to_owned()
             })?;
             newest = newest.max(Some(put.seq));
         } else if of == mailbox(&card, 0)? {
@@ -170,7 +172,7 @@ async fn drops(ctx: &mut Ctx) -> Judged {
     }
     check(intro_seen, || "no card in the drop of the intro mailbox".to_owned())?;
     check(newest == Some(card.seq), || {
-        format!("its newest card is {}, in the drop is {newest:?}", card.seq)
+        format!("the target's newest card is {}, but the drop has {newest:?}", card.seq)
     })
 }
 
@@ -186,14 +188,17 @@ async fn old_drop(ctx: &mut Ctx, ahead_ms: u64, follows: bool) -> Judged {
         // It is there, and had the time for it.
         let card = card_of(ctx).await?;
         return found.map(|_| ()).map_err(|_| {
-            Verdict::Fail(format!("OLD says {newer}, and its card goes on with {}", card.seq))
+            Verdict::Fail(format!(
+                "OLD reports {newer}, and the target's card continues with {}",
+                card.seq
+            ))
         });
     }
     relay.first("no card is put", PATIENCE, seen).await?;
     relay.wait(4, Duration::from_millis(1_500), seen).await;
     let card = card_of(ctx).await?;
     check(card.seq < newer && relay.calls(seen).iter().all(|(_, seq)| *seq < newer), || {
-        "it follows a sequence that lies more than 48 h ahead".to_owned()
+        "the target adopts a sequence that is more than 48 h ahead".to_owned()
     })
 }
 
@@ -210,10 +215,14 @@ async fn no_more_than_four(ctx: &mut Ctx) -> Judged {
         Err(verdict) => return Err(verdict),
     };
     if refused.is_err() {
-        ctx.log.add(crate::peer::Direction::Note, "it does not start with five", &[]);
+        ctx.log.add(
+            crate::peer::Direction::Note,
+            "the target does not start with five relays",
+            &[],
+        );
     }
     for relay in &relays[..4] {
-        relay.first("an own relay is not used", PATIENCE, proof).await?;
+        relay.first("a configured relay is not used", PATIENCE, proof).await?;
     }
     if refused.is_ok() {
         // The fifth one would have come with the others.
@@ -221,14 +230,16 @@ async fn no_more_than_four(ctx: &mut Ctx) -> Judged {
     }
     let used = |relay: &&Served| !relay.calls(proof).is_empty();
     let count = relays.iter().filter(used).count();
-    check(count == 4, || format!("{count} own relays are used"))?;
+    check(count == 4, || format!("{count} configured relays are used"))?;
     let card = card_of(ctx).await?;
     let named = card.contact.map(|part| part.relays.len());
-    check(named.is_some_and(|named| named <= 4), || format!("its card names {named:?} relays"))
+    check(named.is_some_and(|named| named <= 4), || {
+        format!("the target's card names {named:?} relays")
+    })
 }
 
 async fn taken_out(ctx: &mut Ctx) -> Judged {
-    let fails = |e: std::io::Error| Verdict::Fail(format!("it does not start again: {e}"));
+    let fails = |e: std::io::Error| Verdict::Fail(format!("cannot restart the target: {e}"));
     let one = Served::start(ctx, "relay-1").await?;
     let two = Served::start(ctx, "relay-2").await?;
     let mut target = with_own(ctx, &[&one, &two]).await?;
@@ -239,9 +250,9 @@ async fn taken_out(ctx: &mut Ctx) -> Judged {
     target.start().await.map_err(fails)?;
     let card = card_of(ctx).await?;
     check(!names(&card, &one) && names(&card, &two), || {
-        "its card names what its user has taken out, or does not name the other".to_owned()
+        "the target's card names the removed relay, or omits the other one".to_owned()
     })?;
-    check(card.seq > named.seq, || "two cards have one sequence".to_owned())
+    check(card.seq > named.seq, || "two cards have the same sequence".to_owned())
 }
 
 /// When streams of a mailbox were opened of which each ends at once.
@@ -288,8 +299,10 @@ async fn fetched(ctx: &mut Ctx) -> Judged {
         let largest = |call: &Call| acked(own)(call).filter(|up_to| *up_to >= last);
         let (_, up_to) = relay.first("no PullAck of the last one", PATIENCE, largest).await?;
         let started = target.restart().await;
-        started.map_err(|e| Verdict::Fail(format!("it does not start again: {e}")))?;
-        check(up_to == last, || format!("it acknowledges {up_to}, and {last} was the last"))?;
+        started.map_err(|e| Verdict::Fail(format!("cannot restart the target: {e}")))?;
+        check(up_to == last, || {
+            format!("the target acknowledges {up_to}, and {last} was the last")
+        })?;
         let mut link = arrive(ctx, &ada, &Start::default()).await?;
         for text in &texts {
             gives(&mut link, &text.parcel, 0, AckResult::Duplicate).await?;
@@ -384,7 +397,9 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
         // for the link's own (LIM-09).
         sleep(Duration::from_secs(1)).await;
     }
-    Err(Verdict::Fail("behind a relay's 250 a stranger's are opened at once".to_owned()))
+    Err(Verdict::Fail(
+        "after 250 envelopes from a relay, a stranger's are still opened immediately".to_owned(),
+    ))
 }
 
 /// What is said to these, handed over at once.
@@ -420,7 +435,7 @@ async fn kept_unopened(ctx: &mut Ctx) -> Judged {
     let all = |call: &Call| acked(own)(call).filter(|up_to| *up_to == MANY);
     relay.first("no PullAck of the last one", PATIENCE, all).await?;
     let started = target.restart().await;
-    started.map_err(|e| Verdict::Fail(format!("it does not start again: {e}")))?;
+    started.map_err(|e| Verdict::Fail(format!("cannot restart the target: {e}")))?;
     // The request has a receipt (REQ-19), which only Eve's mailbox gets.
     let mut link = ctx.link(&eve).await?;
     begin(ctx, &mut link, &eve, &Start::default()).await;
@@ -436,9 +451,11 @@ async fn unproved(ctx: &mut Ctx, lie: InfoLie) -> Judged {
     let info = |call: &Call| matches!(call, Call::Info).then_some(());
     // It asks again after a moment: by then all would have come that follows the first.
     let asked = relay.wait(2, PATIENCE, info).await;
-    check(!asked.is_empty(), || "it does not ask its own relay".to_owned())?;
+    check(!asked.is_empty(), || "the target does not contact its own relay".to_owned())?;
     let more = relay.calls(|call| (!matches!(call, Call::Info)).then_some(()));
-    check(more.is_empty(), || "a relay that does not prove its key is told more".to_owned())?;
+    check(more.is_empty(), || {
+        "the target sends more to a relay that does not prove its key".to_owned()
+    })?;
     relay.behave(|manner| manner.lie = None);
     relay.first("no stream after the key was proved", PATIENCE * 2, proof).await.map(|_| ())
 }
@@ -451,7 +468,7 @@ async fn stored_first(ctx: &mut Ctx) -> Judged {
     card_naming(ctx, &[&relay]).await?;
     relay.behave(|manner| manner.opens = false);
     let started = target.restart().await;
-    started.map_err(|e| Verdict::Fail(format!("it does not start again: {e}")))?;
+    started.map_err(|e| Verdict::Fail(format!("cannot restart the target: {e}")))?;
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     check(names(&card, &relay), || "after a SIGKILL the registration is forgotten".to_owned())?;
     let text = text(ctx, &ada, &card)?;
@@ -462,7 +479,7 @@ async fn stored_first(ctx: &mut Ctx) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.registered-first", "RLC-02",
-        "A relay that registers late. The card names it after that, and not before.",
+        "A relay registers the mailbox late. The card names it only after that.",
         registered_first).managed(),
     script!("relays.registered-durably", "RLC-02",
         "SIGKILL when the card names a relay. After the restart it still does.",
@@ -470,18 +487,18 @@ pub const SCRIPTS: &[Script] = &[
     script!("relays.five", "RLC-01", "Five relays in the settings. Four are used and named.",
         no_more_than_four).managed(),
     script!("relays.taken-out", "RLC-03",
-        "A relay is taken out of the settings. The card names the other one alone.",
+        "A relay is removed from the settings. The card names only the other one.",
         taken_out).managed(),
     script!("relays.deposit-key", "RLC-04",
-        "The proofs of both mailboxes. The deposit key comes with the contact mailbox's alone.",
+        "Both mailboxes are proved. Only the contact mailbox's proof includes the deposit key.",
         deposit_key).managed(),
     script!("relays.drops", "RLC-05",
-        "The cards that are put. Each lies under its own read key in the drop of its mailbox.",
+        "Each published card is in its mailbox's drop, encrypted under its own read key.",
         drops).managed(),
     script!("relays.drop-size", "RLY-53",
-        "The cards that are put. Each blob is the smallest that holds its card.", drops).managed(),
+        "Each published card uses the smallest blob that fits.", drops).managed(),
     script!("relays.drop-old", "RLC-06",
-        "OLD with a sequence an hour ahead. A card with a larger one is put.",
+        "OLD with a sequence an hour ahead. A card with a higher sequence is published.",
         old_drop, HOUR_MS, true).managed(),
     script!("relays.drop-far-ahead", "RLC-06",
         "OLD with a sequence 49 h ahead. No card follows it.",
@@ -493,36 +510,40 @@ pub const SCRIPTS: &[Script] = &[
         "Each stream ends with SUPERSEDED. The next one is opened after 60 s.",
         streams_again, PullEndReason::Superseded, Duration::from_secs(60)).managed().slow(),
     script!("relays.acknowledged", "RLC-12",
-        "Three times: three letters with gaps between, SIGKILL after the PullAck. All were stored.",
+        "Three times: three spaced-out messages, then SIGKILL after the PullAck. All were stored.",
         fetched).managed(),
     script!("relays.durable-first", "RLY-40",
-        "Three times: letters are acknowledged, SIGKILL. After the restart all are DUPLICATE.",
+        "Three times: messages are acknowledged, then SIGKILL. After the restart all are \
+         DUPLICATE.",
         fetched).managed(),
     script!("relays.judged-alike", "RLC-08",
-        "Letters at a relay: forged, of a stranger, for another mailbox, and a good one. \
-         Only the good one has a receipt.", judged_alike, false).managed(),
+        "Messages at a relay: forged, from a stranger, for another mailbox, and valid. Only the \
+         valid one gets a receipt.", judged_alike, false).managed(),
     script!("relays.judged-as-stranger", "RLC-08",
-        "The same for the intro mailbox. Only the good one has a receipt.",
+        "Forged, misdirected and valid messages for the intro mailbox. Only the valid one gets a \
+         receipt.",
         judged_alike, true).managed(),
     script!("relays.openings", "RLC-09",
-        "A relay brings 250 for the intro mailbox. A stranger's texts on a link are BUSY.",
+        "A relay delivers 250 envelopes for the intro mailbox. A stranger's texts on a link get \
+         BUSY.",
         openings_of_all).managed(),
     script!("relays.kept-unopened", "RLC-10",
-        "A request behind more than may be opened, acknowledged, and SIGKILL. It is opened later.",
+        "A request beyond the rate limit for opening is acknowledged, then SIGKILL. It is opened \
+         later.",
         kept_unopened).managed().needs(&["requests"]),
     script!("relays.other-key", "RLY-01",
-        "A relay that proves another key. It gets GetInfo and nothing more; once it proves the \
-         right one it does.", unproved, InfoLie::OtherKey).managed(),
+        "A relay proves a wrong key. It gets only GetInfo until it proves the right one.",
+        unproved, InfoLie::OtherKey).managed(),
     script!("relays.other-signer", "RLY-08",
-        "A relay that shows the right key and signs with another. GetInfo and nothing more.",
+        "A relay presents the right key but signs with another. It gets only GetInfo.",
         unproved, InfoLie::OtherSigner).managed(),
     script!("relays.other-nonce", "RLY-01",
-        "A relay info that was signed for another nonce. GetInfo and nothing more.",
+        "A relay info signed for a different nonce. The relay gets only GetInfo.",
         unproved, InfoLie::OtherNonce).managed(),
     script!("relays.other-authority", "RLY-01",
-        "A relay info that was signed for another authority. GetInfo and nothing more.",
+        "A relay info signed for a different authority. The relay gets only GetInfo.",
         unproved, InfoLie::OtherAuthority).managed(),
     script!("relays.version-9", "VER-02",
-        "A relay that proves its key and speaks version 9 alone. It is told nothing more; with \
-         version 1 it is.", unproved, InfoLie::OtherVersion).managed(),
+        "A relay proves its key but speaks only version 9. It gets no further calls; with \
+         version 1 it does.", unproved, InfoLie::OtherVersion).managed(),
 ];

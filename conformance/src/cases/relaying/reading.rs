@@ -130,12 +130,12 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
     let until = std::time::Instant::now() + ctx.deadline;
     while held(ctx, &cyr).await? != newer {
         if std::time::Instant::now() > until {
-            return Err(Verdict::Inconclusive("a good card in a drop is not taken".to_owned()));
+            return Err(Verdict::Inconclusive("a valid card in a drop is not accepted".to_owned()));
         }
     }
     let (of_ada, of_ben) = (held(ctx, &ada).await?, held(ctx, &ben).await?);
     check(of_ada == seq && of_ben != newer, || {
-        format!("{fault:?}: the card is taken (of her {of_ada}, before {seq})")
+        format!("{fault:?}: the card is accepted (hers is {of_ada}, previously {seq})")
     })?;
     // Her receipts are still sealed to the key that she has shown.
     let (mut link, card) = meet(ctx, &ada, &Start { card: adas.card, ..Start::default() }).await?;
@@ -149,28 +149,30 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.read-identity", "RLC-19",
-        "Ben's card lies in Ada's drop, and a good one in Cyr's. Only Cyr's is taken.",
+        "Ben's card is in Ada's drop, and a valid one is in Cyr's. Only Cyr's is accepted.",
         read, Fault::Identity).managed(),
     script!("relays.read-kind", "RLC-19",
-        "Ada's intro card lies in her contact drop. It is not taken; Cyr's good card is.",
+        "Ada's intro card is in her contact drop. It is not accepted; Cyr's valid card is.",
         read, Fault::Kind).managed(),
     script!("relays.read-sequence", "RLC-19",
-        "Ada's drop has a larger sequence than the card in it. It is not taken; Cyr's is.",
+        "Ada's drop has a larger sequence than the card in it. It is not accepted; Cyr's is.",
         read, Fault::Sequence).managed(),
     script!("relays.read-ahead", "IDN-46",
-        "Ada's drop has a card of hers that is dated three days ahead. It is not taken; Cyr's is.",
+        "Ada's drop has a card of hers that is dated three days ahead. It is not accepted; Cyr's \
+         is.",
         read, Fault::Ahead).managed(),
     script!("relays.read-signature", "RLY-04",
-        "Another mailbox has signed Ada's drop. It is not taken; Cyr's is.",
+        "Another mailbox has signed Ada's drop. It is not accepted; Cyr's is.",
         read, Fault::Signature).managed(),
     script!("relays.read-key", "RLY-52",
-        "Ada's drop does not open under her read key. It is not taken; Cyr's is.",
+        "Ada's drop does not open under her read key. It is not accepted; Cyr's is.",
         read, Fault::ReadKey).managed(),
     script!("relays.read-layout", "RLY-54",
-        "The blob has layout 2. It is not taken; Cyr's is.", read, Fault::Layout).managed(),
+        "The blob has layout 2. It is not accepted; Cyr's is.", read, Fault::Layout).managed(),
     script!("relays.read-length", "RLY-54",
-        "The blob has a byte more. It is not taken; Cyr's is.", read, Fault::Length).managed(),
+        "The blob has a trailing byte. It is not accepted; Cyr's is.",
+        read, Fault::Length).managed(),
     script!("relays.read-padding", "RLY-54",
-        "The last byte of padding is 1. It is not taken; Cyr's is.",
+        "The last byte of padding is 1. It is not accepted; Cyr's is.",
         read, Fault::Padding).managed(),
 ];

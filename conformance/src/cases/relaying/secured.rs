@@ -39,13 +39,14 @@ async fn refused(ctx: &mut Ctx, fault: Fault) -> Judged {
     let relays = [bad.setting(), good.setting()];
     let _target = ctx.own_target(&json!({"relays": relays, "trusts": trusts})).await?;
     let pull = |call: &Call| matches!(call, Call::Pull).then_some(());
-    good.first("nothing is fetched where the certificate is good", PATIENCE, pull).await?;
-    bad.first("no TLS is tried", PATIENCE, |call| Some(call.clone())).await?;
+    good.first("nothing is fetched from the relay with a valid certificate", PATIENCE, pull)
+        .await?;
+    bad.first("TLS is not attempted", PATIENCE, |call| Some(call.clone())).await?;
     // A second try may ask for less than the first.
     let calls = bad.wait(2, PATIENCE, |call| Some(call.clone())).await;
     let ended = |call: &Call| matches!(call, Call::Tls { spoke: false });
     check(calls.iter().all(|(_, call)| ended(call)), || {
-        "it speaks to a relay whose certificate is not good".to_owned()
+        "the target talks to a relay with an invalid certificate".to_owned()
     })
 }
 
@@ -53,11 +54,13 @@ async fn refused(ctx: &mut Ctx, fault: Fault) -> Judged {
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.certificate-signer", "RLY-68",
-        "Two relays with TLS; the certificate of one is signed by nobody whom the target trusts. \
-         It ends that connection without a word, and uses the other.",
+        "Two TLS relays, one with a certificate from an untrusted issuer. The target closes that \
+         connection without sending anything, and uses the other.",
         refused, Fault::Signer).managed(),
     script!("relays.certificate-host", "RLY-68",
-        "The same with a certificate that is for another host.", refused, Fault::Host).managed(),
+        "Two TLS relays, one with a certificate for another host. The target uses only the other.",
+        refused, Fault::Host).managed(),
     script!("relays.certificate-ended", "RLY-68",
-        "The same with a certificate that ended yesterday.", refused, Fault::Ended).managed(),
+        "Two TLS relays, one with a certificate that expired yesterday. The target uses only the \
+         other.", refused, Fault::Ended).managed(),
 ];
