@@ -215,7 +215,7 @@ fn cargo(verb: &str, workspace: &Path, work: &Path) -> Command {
 
 fn start(command: &mut Command) -> Outcome<Output> {
     let program = command.get_program().display().to_string();
-    command.output().map_err(|error| format!("{program} does not start: {error}"))
+    command.output().map_err(|error| format!("cannot start {program}: {error}"))
 }
 
 /// Runs a command that must succeed, and returns its standard output.

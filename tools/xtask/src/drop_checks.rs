@@ -18,19 +18,19 @@ use sites::Site;
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Draws the same requirements for the same number
+    /// Seed for sampling requirements
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// How many requirements to draw
+    /// Number of requirements to sample
     #[arg(long, default_value_t = 10)]
     count: usize,
-    /// These requirements instead of drawn ones
+    /// Use these requirements instead of a sample
     #[arg(long, num_args = 1.., value_name = "ID", conflicts_with = "all")]
     id: Vec<Id>,
-    /// Every requirement that has a check and a test
+    /// Use every requirement that has a check and a test
     #[arg(long)]
     all: bool,
-    /// Print what could be drawn and stop
+    /// List the eligible requirements and exit
     #[arg(long)]
     list: bool,
 }
@@ -68,7 +68,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         survivors += usize::from(!noticed);
         println!("| {id} | {} | {test} | {text} |", places(&candidate.sites));
     }
-    println!("{} checks removed, {} noticed", drawn.len(), drawn.len() - survivors);
+    println!("{} checks removed, {} detected", drawn.len(), drawn.len() - survivors);
     Ok(if survivors == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
@@ -87,11 +87,11 @@ impl Verdict {
     /// Whether the test did its work, which test, and a word for the table.
     fn describe(self, tests: &BTreeSet<Test>) -> (bool, String, &'static str) {
         match self {
-            Self::Fails(test) => (true, test, "fails without it"),
+            Self::Fails(test) => (true, test, "fails without the check"),
             Self::Passes => (false, names(tests), "PASSES WITHOUT IT"),
-            Self::DoesNotBuild => (false, names(tests), "does not build without it"),
-            Self::DoesNotEnd => (false, names(tests), "does not end without it"),
-            Self::FailsAlready => (false, names(tests), "does not pass even with it"),
+            Self::DoesNotBuild => (false, names(tests), "does not compile without the check"),
+            Self::DoesNotEnd => (false, names(tests), "times out without the check"),
+            Self::FailsAlready => (false, names(tests), "fails even with the check"),
         }
     }
 }
@@ -124,7 +124,7 @@ fn choose<'a>(
     if !options.id.is_empty() {
         let pick = |id: &Id| {
             candidates.get_key_value(id).ok_or_else(|| {
-                format!("{id} has no check that is an `if` below its mark, or no test")
+                format!("{id} has no `if` directly below its `req:` tag, or no test")
             })
         };
         return options.id.iter().map(pick).collect();
@@ -164,8 +164,8 @@ fn before(scratch: &Scratch, drawn: &[(&Id, &Candidate)]) -> Outcome<BTreeMap<Te
             let why = match scratch.run(&target.0, &target.1, &single)? {
                 TestRun::Passes => continue,
                 TestRun::Fails(_) => "fails",
-                TestRun::DoesNotBuild(_) => "does not build",
-                TestRun::DoesNotEnd => "does not end",
+                TestRun::DoesNotBuild(_) => "does not compile",
+                TestRun::DoesNotEnd => "times out",
                 TestRun::Missing => "does not exist",
             };
             eprintln!("{test} {why} with every check in place");

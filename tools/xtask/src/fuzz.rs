@@ -29,19 +29,19 @@ pub(crate) struct Options {
     /// How long each target runs
     #[arg(long, default_value_t = 1.0, value_name = "MINUTES")]
     minutes: f64,
-    /// Only this target; may be given several times
+    /// Run only this target; may be repeated
     #[arg(long = "target", value_name = "NAME")]
     targets: Vec<String>,
-    /// How many targets run at a time
+    /// Number of targets to run in parallel
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..))]
     at_a_time: u8,
-    /// Run all inputs that are known again, on the stable compiler, and nothing else
+    /// Only replay all known inputs, on the stable compiler
     #[arg(long)]
     inputs: bool,
-    /// Write the first inputs from spec/vectors into fuzz/corpus, and run nothing
+    /// Only write the seed inputs from spec/vectors to fuzz/corpus
     #[arg(long, conflicts_with = "inputs")]
     seeds: bool,
-    /// Run the programs as they were built before
+    /// Use the existing binaries without rebuilding
     #[arg(long)]
     no_build: bool,
 }
@@ -56,11 +56,11 @@ pub(crate) fn run(options: &Options) -> Outcome {
         return with_fuzzing(&root, &arguments, &["--", "fuzz/corpus"]);
     }
     let duration = Duration::try_from_secs_f64(options.minutes * 60.0)
-        .map_err(|_| format!("{} minutes cannot be run", options.minutes))?;
+        .map_err(|_| format!("invalid duration: {} minutes", options.minutes))?;
     let known = targets(&root)?;
     let chosen = if options.targets.is_empty() { known.clone() } else { options.targets.clone() };
     if let Some(unknown) = chosen.iter().find(|name| !known.contains(name)) {
-        return Err(format!("there is no target {unknown}: there are {}", known.join(", ")));
+        return Err(format!("unknown target {unknown}; available: {}", known.join(", ")));
     }
     if !options.no_build {
         look_for_tools()?;
@@ -89,12 +89,12 @@ pub(crate) fn run(options: &Options) -> Outcome {
         let workers: Vec<_> = (0..options.at_a_time).map(|_| scope.spawn(work)).collect();
         workers
             .into_iter()
-            .map(|one| one.join().unwrap_or_else(|_| Err("a worker died".to_owned())))
+            .map(|one| one.join().unwrap_or_else(|_| Err("a worker panicked".to_owned())))
             .collect()
     });
     let crashed: usize = results.into_iter().sum::<Result<usize, String>>()?;
     if crashed > 0 {
-        println!("{crashed} targets crashed: see fuzz/crashes, and fuzz/README.md for what to do");
+        println!("{crashed} targets crashed: see fuzz/crashes and fuzz/README.md");
         return Ok(ExitCode::FAILURE);
     }
     Ok(ExitCode::SUCCESS)
@@ -123,7 +123,7 @@ fn look_for_tools() -> Result<(), String> {
         ));
     }
     if !starts("c++", "--version") {
-        return Err("a C++ compiler is missing, for libFuzzer: install g++ or clang".to_owned());
+        return Err("libFuzzer needs a C++ compiler: install g++ or clang".to_owned());
     }
     Ok(())
 }
@@ -137,8 +137,8 @@ fn build(root: &Path, chosen: &[String]) -> Result<(), String> {
     if let [one] = chosen {
         command.arg(one);
     }
-    let status = command.status().map_err(|e| format!("cargo does not start: {e}"))?;
-    if status.success() { Ok(()) } else { Err("the targets do not build".to_owned()) }
+    let status = command.status().map_err(|e| format!("cannot start cargo: {e}"))?;
+    if status.success() { Ok(()) } else { Err("the fuzz targets do not compile".to_owned()) }
 }
 
 /// Runs cargo with `cfg(fuzzing)` for the crates of this tree, and for no library: those that the
@@ -153,6 +153,6 @@ fn with_fuzzing(root: &Path, arguments: &[&str], of_program: &[&str]) -> Outcome
         .args(["--locked", "--features", "tortalk-fuzz/inputs"])
         .args(of_program)
         .status()
-        .map_err(|e| format!("cargo does not start: {e}"))?;
+        .map_err(|e| format!("cannot start cargo: {e}"))?;
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

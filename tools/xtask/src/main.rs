@@ -26,7 +26,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 #[derive(Parser)]
-#[command(name = "xtask", about = "Checks and measurements of the torTalk repository")]
+#[command(name = "xtask", about = "Checks and benchmarks for the torTalk repository")]
 struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -34,31 +34,31 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Crate arrows, dependencies, sizes, words and crate roots
+    /// Check dependencies, layering, file sizes, forbidden words and crate roots
     Tidy(tidy::Options),
-    /// Requirement ids in the spec against marks in code, tests and vectors
+    /// Check the spec's requirement ids against `req:` tags in code, tests and vectors
     Trace(trace::Options),
-    /// Every number, label and code of the spec against `model` and `proto`
+    /// Check every number, label and code in the spec against `model` and `proto`
     Numbers(numbers::Options),
-    /// The public API of the library crates against that of a released commit
+    /// Check the public API of the library crates against a released commit
     Api(api::Options),
-    /// Removes checks one requirement at a time and expects its test to fail
+    /// Remove the checks of one requirement at a time and expect its test to fail
     DropChecks(drop_checks::Options),
-    /// Many nodes and relays in virtual time, with faults drawn from seeds
+    /// Simulate many nodes and relays in virtual time, with seeded failure injection
     Sim(sim::Options),
-    /// Writes docs/protocol-tour.md: one message through every layer
+    /// Generate docs/protocol-tour.md, which follows one message through every layer
     Tour(tour::Options),
-    /// Runs the fuzz targets and adds to the figures in docs/fuzzing.md
+    /// Run the fuzz targets and add the results to docs/fuzzing.md
     Fuzz(fuzz::Options),
-    /// The faults that the conformance suite has to find
+    /// Check or run the mutants that the conformance suite must detect
     Mutants(mutants::Options),
-    /// Paints the pictures of the documents anew, and looks whether a screen reader sees all
+    /// Regenerate the screenshots in the docs and check screen reader access
     Shots(shots::Options),
-    /// A .deb of each program and an archive of all, with small programs
+    /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
-    /// What proves a promise once and seldom changes, with one page of figures
+    /// Run the long-running checks and write a one-page summary
     Proof(proof::Options),
-    /// What torTalk claims, shown by running it
+    /// Run a benchmark or demonstration of one of torTalk's claims
     #[command(subcommand)]
     Show(show::Show),
 }

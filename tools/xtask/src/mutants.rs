@@ -17,7 +17,7 @@ const VARIABLE: &str = "TORTALK_FAULT";
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Build the programs with their faults, and run against each fault what has to notice it
+    /// Build the mutated binaries and run each mutant against the cases that must detect it
     #[arg(long)]
     run: bool,
     #[command(flatten)]

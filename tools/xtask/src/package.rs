@@ -21,16 +21,16 @@ use crate::report::Outcome;
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Pack the programs of this folder instead of building them
+    /// Package the binaries in this directory instead of building them
     #[arg(long, value_name = "DIR")]
     built: Option<PathBuf>,
-    /// Where the packages go
+    /// Output directory
     #[arg(long, value_name = "DIR", default_value = "target/packages")]
     out: PathBuf,
-    /// Compress little: larger packages, soon made, to look at
+    /// Use fast compression, which gives larger packages
     #[arg(long)]
     quick: bool,
-    /// Use each package in a clean Debian; as root
+    /// Install and test each package in a clean Debian; needs root
     #[arg(long)]
     check: bool,
 }
@@ -88,7 +88,7 @@ impl Release {
         let manifest: toml::Table =
             manifest.parse().map_err(|error| format!("Cargo.toml: {error}"))?;
         let version = manifest["workspace"]["package"]["version"].as_str();
-        let version = version.ok_or("Cargo.toml names no version")?.to_owned();
+        let version = version.ok_or("Cargo.toml has no version")?.to_owned();
         // Who builds may be somebody else than who owns the folder, which git refuses unless told.
         let git = |format: &str| {
             let format = format!("--format={format}");
@@ -123,12 +123,13 @@ impl Release {
 /// What a program prints, without the end of its last line.
 fn said(command: &mut Command) -> Outcome<String> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| format!("{name} does not start: {error}"))?;
+    let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
     if !output.status.success() {
         let stderr = String::from_utf8_lossy(&output.stderr);
         return Err(format!("{name}: {}", stderr.trim()));
     }
-    let text = String::from_utf8(output.stdout).map_err(|_| format!("{name} says no text"))?;
+    let text = String::from_utf8(output.stdout)
+        .map_err(|_| format!("the output of {name} is not UTF-8"))?;
     Ok(text.trim_end().to_owned())
 }
 

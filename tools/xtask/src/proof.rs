@@ -22,13 +22,13 @@ const EXAMPLES: [&str; 2] = ["store_crashes", "relay_crashes"];
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Only these; `*` is any text. With `--drawn`: only of these kinds
+    /// Run only these checks; `*` is a wildcard. With `--drawn`: only these kinds
     #[arg(value_name = "NAME")]
     names: Vec<String>,
-    /// Say what there is
+    /// List the checks
     #[arg(long)]
     list: bool,
-    /// Small parts of a few, drawn by this commit, with the programs of the tests
+    /// Run a small sample, chosen by this commit hash, with the debug binaries
     #[arg(long, value_name = "COMMIT", conflicts_with = "list")]
     drawn: Option<String>,
 }
@@ -102,7 +102,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         page.add(proof, &run_one(&root, proof.command, "release")?);
         fs::write(root.join(PAGE), page.text()).map_err(|error| format!("{PAGE}: {error}"))?;
     }
-    println!("\n{}\nall that they said: {PAGE}", page.table);
+    println!("\n{}\nfull output: {PAGE}", page.table);
     Ok(if page.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
 fn choose(names: &[String]) -> Outcome<Vec<&'static Proof>> {
     let is = |proof: &Proof, name: &String| matches(proof.name, name);
     if let Some(unknown) = names.iter().find(|name| !PROOFS.iter().any(|proof| is(proof, name))) {
-        return Err(format!("no proof is called {unknown}: see --list"));
+        return Err(format!("no check is named {unknown}: see --list"));
     }
     let is_chosen = |proof: &&Proof| names.is_empty() || names.iter().any(|name| is(proof, name));
     Ok(PROOFS.iter().filter(is_chosen).collect())
@@ -131,7 +131,7 @@ fn kinds(names: &[String]) -> Outcome<Vec<&'static str>> {
     let mut kinds: Vec<&str> = PROOFS.iter().filter_map(|proof| proof.drawn_for).collect();
     kinds.dedup();
     if let Some(unknown) = names.iter().find(|name| !kinds.contains(&name.as_str())) {
-        return Err(format!("nothing is drawn for {unknown}: there is {}", kinds.join(", ")));
+        return Err(format!("cannot sample the kind {unknown}; available: {}", kinds.join(", ")));
     }
     kinds.retain(|kind| names.is_empty() || names.iter().any(|name| name == kind));
     Ok(kinds)
@@ -149,7 +149,7 @@ fn some(root: &Path, commit: &str, kinds: &[&str]) -> Outcome {
         let done = run_one(root, command.trim(), "debug")?;
         println!("{}", done.last);
         if !done.holds {
-            println!("{} does not hold", proof.name);
+            println!("{} failed", proof.name);
             return Ok(ExitCode::FAILURE);
         }
     }
@@ -172,8 +172,8 @@ fn build(root: &Path) -> Outcome<()> {
     cargo.args(["--bin", "tortalk-desktop"]);
     cargo.args(PROGRAMS.iter().flat_map(|name| ["--bin", name]));
     cargo.args(EXAMPLES.iter().flat_map(|name| ["--example", name]));
-    let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
-    if status.success() { Ok(()) } else { Err("the programs do not build".to_owned()) }
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
+    if status.success() { Ok(()) } else { Err("the binaries do not compile".to_owned()) }
 }
 
 /// What came of one.

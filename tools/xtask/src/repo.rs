@@ -115,7 +115,7 @@ pub(crate) fn crate_relative(path: &str) -> Option<&str> {
 /// The root of the repository: the nearest folder upwards whose manifest is a
 /// workspace.
 pub(crate) fn root() -> Outcome<PathBuf> {
-    let start = env::current_dir().map_err(|e| format!("no current folder: {e}"))?;
+    let start = env::current_dir().map_err(|e| format!("cannot get the current directory: {e}"))?;
     start
         .ancestors()
         .find(|folder| {
@@ -123,7 +123,7 @@ pub(crate) fn root() -> Outcome<PathBuf> {
                 .is_ok_and(|text| text.lines().any(|line| line.trim() == "[workspace]"))
         })
         .map(Path::to_path_buf)
-        .ok_or_else(|| "not inside the repository; run it from a folder of it".to_owned())
+        .ok_or_else(|| "not inside the repository; run this from one of its directories".to_owned())
 }
 
 /// Lets a build of single programs use the libraries that `cargo test --workspace` built: with

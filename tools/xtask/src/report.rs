@@ -59,10 +59,10 @@ impl Report {
             println!("{finding}");
         }
         if self.findings.is_empty() {
-            println!("{name}: nothing to mend");
+            println!("{name}: no problems");
             ExitCode::SUCCESS
         } else {
-            println!("{name}: {} to mend", self.findings.len());
+            println!("{name}: {} to fix", self.findings.len());
             ExitCode::FAILURE
         }
     }

@@ -13,7 +13,7 @@ const PICTURES: &str = "docs/pictures";
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Put them there instead
+    /// Write the screenshots to this directory instead
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
 }
@@ -38,7 +38,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, String> {
         // The same times on every machine.
         .env("TZ", "UTC0");
     succeeds(&mut shots)?;
-    println!("the pictures are in {}", out.display());
+    println!("the screenshots are in {}", out.display());
     // What the pictures show has to be heard, too.
     cargo(&["test", "--locked", "--workspace", "--lib", "window::access"])?;
     Ok(ExitCode::SUCCESS)
@@ -48,8 +48,8 @@ fn succeeds(command: &mut Command) -> Result<(), String> {
     let name = command.get_program().to_string_lossy().into_owned();
     match command.status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("{name} ended with {status}")),
-        Err(error) => Err(format!("{name} does not start: {error}")),
+        Ok(status) => Err(format!("{name} exited with {status}")),
+        Err(error) => Err(format!("cannot start {name}: {error}")),
     }
 }
 
@@ -65,7 +65,7 @@ impl Screen {
         xvfb.args(["-displayfd", "1", "-screen", "0", "1300x900x24", "-nolisten", "tcp"]);
         xvfb.stdout(Stdio::piped()).stderr(Stdio::null());
         let mut server =
-            xvfb.spawn().map_err(|error| format!("Xvfb does not start ({error}): install it"))?;
+            xvfb.spawn().map_err(|error| format!("cannot start Xvfb ({error}): install it"))?;
         // It writes its number when it is ready.
         let mut number = String::new();
         let mut said = server.stdout.take().expect("it is piped");
@@ -74,7 +74,7 @@ impl Screen {
             number.push(char::from(byte[0]));
         }
         let screen = Self { server, name: format!(":{number}") };
-        if number.is_empty() { Err("Xvfb gives no screen".to_owned()) } else { Ok(screen) }
+        if number.is_empty() { Err("Xvfb reported no display".to_owned()) } else { Ok(screen) }
     }
 }
 

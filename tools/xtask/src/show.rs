@@ -31,36 +31,35 @@ type Problem = String;
 
 #[derive(Subcommand)]
 pub(crate) enum Show {
-    /// Kill -9 at random moments: nothing lost, nothing doubled
+    /// Kill -9 at random moments and check for lost or duplicated messages
     Kill(kill::Options),
-    /// Enter to "delivered", against the disk's own speed
+    /// Measure the latency from Enter to "delivered", compared with the disk's sync time
     Latency(latency::Options),
-    /// What each event costs a node with thousands of contacts and a million messages
+    /// Measure the cost of each event for a node with thousands of contacts and a million messages
     Weight(weight::Options),
-    /// Start to first authenticated link, by beacon or by mDNS alone
+    /// Measure the time from startup to the first authenticated link, by beacon or mDNS only
     Discovery(discovery::Options),
-    /// A completed sync between every write and every promise, under strace
+    /// Check under strace that every write is synced before it is acknowledged
     Syncs(syncs::Options),
-    /// The power goes off at every moment: every store opens, whole, with all that was promised
+    /// Simulate power loss at every point; each store must open intact with all acknowledged data
     Crashes(crashes::Options),
-    /// First contact by an invite alone, twenty and forty days away, a reinstall: one relay
+    /// Run scenarios over one relay: first contact by invite, 20 and 40 days offline, a reinstall
     Distance,
-    /// From one network to another, the two people never online together
+    /// Store and forward between two networks, with sender and recipient never online together
     Carried(hosts::carried::Options),
-    /// Safety in figures: ready, messages over Tor, and back after something died
+    /// Measure Safety mode: startup, messages over Tor and recovery after a process is killed
     Safety(hosts::safety::Options),
-    /// With Safety on nothing leaves a host but to Tor, whatever happens
+    /// Check that with Safety on a host sends packets only to Tor, even when things fail
     Leaks(hosts::leaks::Options),
-    /// Bytes on the wire per delivered message, and copies while somebody is away
+    /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
     Bytes(hosts::bytes::Options),
-    /// Delivery, latency, copies and bytes of networks, a village and a relay, in
-    /// virtual time
+    /// Simulate delivery rate, latency, copies and bytes for LAN, village and relay scenarios
     Simulation(sim::TableOptions),
 }
 
 #[derive(Args, Clone)]
 pub(crate) struct Build {
-    /// Use this program instead of building one
+    /// Use this binary instead of building one
     #[arg(long, value_name = "PATH")]
     binary: Option<PathBuf>,
 }
@@ -108,9 +107,9 @@ fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
     let mut cargo = repo::cargo();
     cargo.current_dir(&root);
     cargo.args(["build", "--release", "--locked", "--package", package]);
-    let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
     if !status.success() {
-        return Err("the program does not build".to_owned());
+        return Err("the binary does not compile".to_owned());
     }
     // The next build writes to the same place, perhaps another program.
     let built = root.join("target").join("release").join(binary);

@@ -9,14 +9,14 @@ use crate::repo;
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// What the simulator is given, for example `--seeds 300` or `--seed 7 --trace`
+    /// Arguments for the simulator, for example `--seeds 300` or `--seed 7 --trace`
     #[arg(trailing_var_arg = true, allow_hyphen_values = true, value_name = "ARGUMENTS")]
     arguments: Vec<String>,
 }
 
 #[derive(Args)]
 pub(crate) struct TableOptions {
-    /// What everything random in it depends on
+    /// Seed for all random choices
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }
@@ -38,7 +38,7 @@ pub(crate) fn simulate(arguments: &[&str]) -> Result<ExitCode, String> {
         .args(["run", "--quiet", "--release", "--locked", "--package", "tortalk-sim", "--"])
         .args(arguments)
         .status()
-        .map_err(|error| format!("cargo does not start: {error}"))?;
+        .map_err(|error| format!("cannot start cargo: {error}"))?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(ExitCode::from(code.unwrap_or(2)))
 }

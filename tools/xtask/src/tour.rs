@@ -7,7 +7,7 @@ use crate::repo;
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Only compare what stands there with what the code makes
+    /// Only check that the file is up to date
     #[arg(long)]
     check: bool,
 }
@@ -26,7 +26,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, String> {
     if options.check {
         command.args(["--", "--check"]);
     }
-    let status = command.status().map_err(|error| format!("cargo does not start: {error}"))?;
+    let status = command.status().map_err(|error| format!("cannot start cargo: {error}"))?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(ExitCode::from(code.unwrap_or(2)))
 }

@@ -32,13 +32,13 @@ use spec::Spec;
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// Print the code and the tests of each requirement, as Markdown
+    /// Print the code and tests of each requirement, as Markdown
     #[arg(long)]
     coverage: bool,
-    /// Record the sentences of these requirements as read again with their tests
+    /// Re-approve these requirements after reviewing their tests
     #[arg(long, num_args = 0.., value_name = "ID")]
     bless: Option<Vec<Id>>,
-    /// With --bless: all requirements
+    /// With --bless: re-approve all requirements
     #[arg(long, requires = "bless")]
     all: bool,
 }
@@ -113,13 +113,9 @@ impl Trace {
         let mut links: BTreeMap<Id, Links> = BTreeMap::new();
         let mut known = |id: &Id, path: &str, line: usize| {
             if spec.withdrawn.contains_key(id) {
-                report.fault(path, line, format!("{id} is withdrawn; remove the mark"));
+                report.fault(path, line, format!("{id} is withdrawn; remove the `req:` tag"));
             } else if !spec.requirements.contains_key(id) {
-                report.fault(
-                    path,
-                    line,
-                    format!("{id} is not in the spec; write it or mend the id"),
-                );
+                report.fault(path, line, format!("{id} is not in the spec; add it or fix the id"));
             }
         };
         let marks = marks::collect(tree);
@@ -169,7 +165,7 @@ impl Trace {
                     &requirement.path,
                     requirement.line,
                     format!(
-                        "{id} has no test; mark one with `// req: {id}` or give the reason in {}",
+                        "{id} has no test; tag one with `// req: {id}` or give the reason in {}",
                         exceptions::PATH
                     ),
                 );
@@ -180,7 +176,7 @@ impl Trace {
                 None => format!("{id} is not in the spec; remove the exception"),
                 Some(_) if self.is_tested(id) => format!("{id} has a test; remove the exception"),
                 Some(r) if !r.keyword.is_must() => {
-                    format!("{id} is no MUST and needs no test; remove the exception")
+                    format!("{id} is not a MUST and needs no test; remove the exception")
                 }
                 Some(_) => continue,
             };
@@ -193,8 +189,8 @@ impl Trace {
                 exceptions::PATH,
                 0,
                 format!(
-                    "{unobservable} of {musts} MUSTs are unobservable, more than 5 %; \
-                     find what shows them"
+                    "{unobservable} of {musts} MUSTs are unobservable, more than 5 %; find a way \
+                     to test some"
                 ),
             );
         }

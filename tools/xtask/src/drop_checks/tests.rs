@@ -139,7 +139,11 @@ fn a_test_that_looks_elsewhere_is_found_out() {
         .collect();
     assert_eq!(
         verdicts,
-        [(true, "fails without it"), (false, "PASSES WITHOUT IT"), (true, "fails without it")]
+        [
+            (true, "fails without the check"),
+            (false, "PASSES WITHOUT IT"),
+            (true, "fails without the check")
+        ]
     );
     // Everything is back in its place, and a test that is not there is missed.
     let copy = folder.path().join("target/drop-checks/tree/crates/a/src/lib.rs");

@@ -35,10 +35,12 @@ impl Programs {
             "1",
         ]))?;
         let metadata: Value = serde_json::from_str(&metadata).map_err(|e| e.to_string())?;
-        let target = metadata["target_directory"].as_str().ok_or("cargo names no target folder")?;
+        let target =
+            metadata["target_directory"].as_str().ok_or("cargo reports no target directory")?;
         let version = output(Command::new("rustc").arg("-vV"))?;
         let host = version.lines().find_map(|line| line.strip_prefix("host: "));
-        let folder = Path::new(target).join(host.ok_or("rustc names no host")?).join("release");
+        let folder =
+            Path::new(target).join(host.ok_or("rustc reports no host triple")?).join("release");
         Ok(Self { folder, work: Path::new(target).join("fuzzing") })
     }
 }
@@ -87,14 +89,14 @@ impl Session {
         for folder in [&self.work, &self.corpus] {
             fs::create_dir_all(folder).map_err(|e| format!("{}: {e}", folder.display()))?;
         }
-        println!("{}: runs for {:.1} minutes", self.name, duration.as_secs_f64() / 60.0);
+        println!("{}: running for {:.1} minutes", self.name, duration.as_secs_f64() / 60.0);
         let began = Instant::now();
         let seen = self.fuzz(duration)?;
         let minutes = began.elapsed().as_secs_f64() / 60.0;
         let said = Said::read(&seen.text);
         if said.edges == 0 {
-            let last = seen.text.lines().last().unwrap_or("it says nothing");
-            return Err(format!("{}: it did not run: {last}", self.name));
+            let last = seen.text.lines().last().unwrap_or("no output");
+            return Err(format!("{}: did not run: {last}", self.name));
         }
         self.keep()?;
         let (inputs, bytes) = count(&self.corpus);
@@ -148,7 +150,7 @@ impl Session {
         command.arg(format!("-timeout={TIMEOUT_S}"));
         let merged = run_to_end(&mut command)?;
         if !merged.success {
-            return Err(format!("{}: the corpus cannot be merged\n{}", self.name, merged.text));
+            return Err(format!("{}: cannot merge the corpus\n{}", self.name, merged.text));
         }
         let mut files = files(&fresh);
         files.sort_by_key(|(path, len)| (*len, path.clone()));
@@ -189,7 +191,7 @@ fn run_to_end(command: &mut Command) -> Result<Seen, String> {
     let output = command
         .stdin(Stdio::null())
         .output()
-        .map_err(|e| format!("the target does not start: {e}; leave --no-build out"))?;
+        .map_err(|e| format!("cannot start the target: {e}; run without --no-build"))?;
     let text = String::from_utf8_lossy(&output.stderr).into_owned();
     Ok(Seen { text, success: output.status.success() })
 }
@@ -236,7 +238,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, u64)> {
 }
 
 fn output(command: &mut Command) -> Result<String, String> {
-    let output = command.output().map_err(|e| format!("{command:?} does not start: {e}"))?;
+    let output = command.output().map_err(|e| format!("cannot start {command:?}: {e}"))?;
     if !output.status.success() {
         return Err(format!("{command:?}: {}", String::from_utf8_lossy(&output.stderr)));
     }

@@ -34,7 +34,7 @@ impl Table {
     /// Reads the whole document.
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let (before, rest) =
-            text.split_once(HEAD).ok_or("docs/fuzzing.md has no table: it was there once")?;
+            text.split_once(HEAD).ok_or("the results table is missing from docs/fuzzing.md")?;
         let mut rows = BTreeMap::new();
         let mut after = String::new();
         let mut inside = true;
@@ -91,7 +91,7 @@ fn read_row(line: &str) -> Result<Option<(String, Row)>, String> {
     let Some(name) = cells[0].strip_prefix('`').and_then(|name| name.strip_suffix('`')) else {
         return Ok(None);
     };
-    let bad = || format!("docs/fuzzing.md: the row of {name} cannot be read");
+    let bad = || format!("docs/fuzzing.md: cannot parse the row for {name}");
     let number = |at: usize| cells.get(at).and_then(|cell| cell.parse().ok()).ok_or_else(bad);
     let minutes = cells.get(2).and_then(|cell| cell.parse().ok()).ok_or_else(bad)?;
     let row = Row {

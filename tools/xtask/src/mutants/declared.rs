@@ -26,11 +26,11 @@ pub(super) struct Mutant {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub(super) enum Target {
-    /// Cases of the suite for nodes
+    /// Conformance cases for nodes
     Node,
-    /// Cases of the suite for relays
+    /// Conformance cases for relays
     Relay,
-    /// The demo, the simulator and whatever else has to notice a broken program
+    /// The demo, the simulator and other commands that must detect a broken binary
     Program,
 }
 
@@ -79,7 +79,7 @@ pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
                 }
                 let line = line_of(text, &format!("[{name}]"));
                 if declared.edits.insert(name.clone(), (edit, path.to_owned(), line)).is_some() {
-                    report.fault(path, line, format!("{name} stands in another file, too"));
+                    report.fault(path, line, format!("{name} is also defined in another file"));
                 }
             }
             continue;
@@ -89,14 +89,18 @@ pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
                 for (name, kills) in faults {
                     let line = line_of(text, &name);
                     if kills.is_empty() {
-                        report.fault(path, line, format!("{name} names no case that notices it"));
+                        report.fault(path, line, format!("{name} lists no case that detects it"));
                     }
                     if declared
                         .mutants
                         .iter()
                         .any(|m| m.name == name && m.target != Target::Program)
                     {
-                        report.fault(path, line, format!("{name} stands under two requirements"));
+                        report.fault(
+                            path,
+                            line,
+                            format!("{name} is listed under two requirements"),
+                        );
                     }
                     declared.mutants.push(Mutant { name, req: req.clone(), target, kills });
                 }

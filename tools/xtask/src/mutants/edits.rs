@@ -51,7 +51,7 @@ impl Edit {
     pub(super) fn changes(&self, name: &str, text: &str) -> Result<Vec<Change>, String> {
         let (there, code, fault) = (words(text), words(&self.code), words(&self.fault));
         if code.is_empty() || !fault.iter().any(|word| &self.fault[word.clone()] == ASKED) {
-            return Err(format!("{name}: `code` is empty, or `fault` never asks {ASKED}"));
+            return Err(format!("{name}: `code` is empty, or `fault` does not use {ASKED}"));
         }
         let is_same = |at: usize| {
             let words = there[at..].iter().zip(&code);
@@ -62,8 +62,8 @@ impl Edit {
         let (first, second) = (found.next(), found.next());
         let first = match (first, second) {
             (Some(first), None) => first,
-            (None, _) => return Err(format!("{name}: this does not stand in {} now", self.path())),
-            _ => return Err(format!("{name}: this stands in {} more than once", self.path())),
+            (None, _) => return Err(format!("{name}: `code` does not occur in {}", self.path())),
+            _ => return Err(format!("{name}: `code` occurs in {} more than once", self.path())),
         };
         let there = &there[first..first + code.len()];
         let differ =
@@ -98,7 +98,7 @@ pub(super) fn apply(text: &str, mut changes: Vec<Change>) -> Result<String, Stri
     let mut before = "";
     for change in &changes {
         let Some(between) = text.get(from..change.at) else {
-            return Err(format!("{before} and {} change the same words", change.name));
+            return Err(format!("{before} and {} change the same tokens", change.name));
         };
         result += between;
         result += &change.text;
@@ -221,10 +221,10 @@ mod tests {
     #[test]
     fn what_does_not_fit_is_said() {
         let said = |code, fault| with("a(b); a(c);", &[("one", edit(code, fault))]).unwrap_err();
-        assert!(said("a(d)", "FAULT").contains("does not stand in crates/a/src/b.rs now"));
+        assert!(said("a(d)", "FAULT").contains("does not occur in crates/a/src/b.rs"));
         assert!(said("a(", "FAULT").contains("more than once"));
-        assert!(said("a(b)", "a(c)").contains("never asks"));
+        assert!(said("a(b)", "a(c)").contains("does not use FAULT"));
         let both = [("one", edit("b", "FAULT")), ("two", edit("a(b)", "c(FAULT)"))];
-        assert!(with("a(b);", &both).unwrap_err().contains("change the same words"));
+        assert!(with("a(b);", &both).unwrap_err().contains("change the same tokens"));
     }
 }

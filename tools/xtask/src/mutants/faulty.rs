@@ -28,12 +28,12 @@ pub(super) fn texts(
     let mut changes: BTreeMap<String, Vec<Change>> = BTreeMap::new();
     for (name, (edit, at, line)) in &declared.edits {
         if !declared.mutants.iter().any(|mutant| mutant.name == *name) {
-            report.fault(at, *line, format!("{name}: nothing notices it"));
+            report.fault(at, *line, format!("{name}: no case or command detects it"));
         }
         let path = edit.path();
         let found = match tree.text(&path) {
             Some(text) => edit.changes(name, text),
-            None => Err(format!("{name}: there is no {path}")),
+            None => Err(format!("{name}: {path} does not exist")),
         };
         match found {
             Ok(found) => changes.entry(path).or_default().extend(found),
@@ -60,7 +60,7 @@ pub(super) fn texts(
                 "conformance/mutants/edits",
                 0,
                 format!(
-                    "{}: {} has {} checks below its marks; say what it changes",
+                    "{}: {} has {} checks below its `req:` tags; write an edit for it",
                     mutant.name,
                     mutant.req,
                     found.len()
@@ -143,7 +143,7 @@ fn compile(tree: &Path, built: &Path, bins: &[&str], examples: &[&str]) -> Outco
     cargo.args(bins.iter().flat_map(|name| ["--bin", name]));
     cargo.args(examples.iter().flat_map(|name| ["--example", name]));
     let output = cargo.stderr(Stdio::piped()).output();
-    let output = output.map_err(|error| format!("cargo does not start: {error}"))?;
+    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
     if output.status.success() {
         return Ok(());
     }
@@ -152,7 +152,7 @@ fn compile(tree: &Path, built: &Path, bins: &[&str], examples: &[&str]) -> Outco
     for paragraph in said.split("\n\n").filter(|paragraph| !is_warning(paragraph)) {
         eprintln!("{paragraph}\n");
     }
-    Err(format!("the programs do not build with their faults: see {}", tree.display()))
+    Err(format!("the mutated binaries do not compile: see {}", tree.display()))
 }
 
 fn is_warning(paragraph: &str) -> bool {

@@ -17,22 +17,22 @@ use crate::report::Outcome;
 
 #[derive(clap::Args)]
 pub(crate) struct How {
-    /// Only what these have to notice; may be given several times
+    /// Run only the mutants for this target; may be repeated
     #[arg(long)]
     target: Vec<Target>,
-    /// Only this mutant; may be given several times
+    /// Run only this mutant; may be repeated
     #[arg(long, value_name = "NAME")]
     name: Vec<String>,
-    /// Only so many of them, drawn by --seed
+    /// Run only this many mutants, sampled by --seed
     #[arg(long, value_name = "N")]
     count: Option<usize>,
-    /// Draws the same mutants for the same number
+    /// Seed for sampling mutants
     #[arg(long, default_value_t = 1, requires = "count")]
     seed: u64,
-    /// How many run at a time
+    /// Number of mutants to run in parallel
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..))]
     jobs: u8,
-    /// Run all cases of profile wire against each, and say which others fail
+    /// Run all cases of the wire profile against each mutant and report which others fail
     #[arg(long, requires = "run")]
     matrix: bool,
 }
@@ -86,7 +86,7 @@ impl Row<'_> {
         let others: Vec<&str> =
             self.failed.iter().filter(|case| !kills.contains(case)).map(String::as_str).collect();
         if !others.is_empty() {
-            println!("  and fails {}", others.join(" "));
+            println!("  also fails {}", others.join(" "));
         }
     }
 }
@@ -99,7 +99,7 @@ pub(super) fn run(
 ) -> Outcome {
     let chosen = choose(mutants, how);
     if chosen.is_empty() {
-        return Err("no mutant was chosen".to_owned());
+        return Err("no mutant selected".to_owned());
     }
     let all = chosen.iter().any(|mutant| mutant.target.needs_all());
     let suite = Suite { root: root.to_owned(), programs: faulty::build(root, texts, all)? };
@@ -131,7 +131,7 @@ pub(super) fn run(
     std::thread::scope(|scope| -> Outcome<()> {
         let workers: Vec<_> = (0..how.jobs).map(|_| scope.spawn(work)).collect();
         for worker in workers {
-            rows.extend(worker.join().map_err(|_| "a worker died".to_owned())??);
+            rows.extend(worker.join().map_err(|_| "a worker panicked".to_owned())??);
         }
         Ok(())
     })?;
@@ -153,7 +153,7 @@ pub(super) fn run(
         }
     }
     let count = rows.iter().filter(|row| row.open().is_empty()).count();
-    println!("{} mutants, {count} killed by all that is named for them", rows.len());
+    println!("{} mutants, {count} killed by all their listed cases", rows.len());
     Ok(if count == rows.len() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
@@ -181,11 +181,15 @@ fn healthy(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
     let cases: Vec<String> = named.into_iter().cloned().collect();
     let failed = suite.failing(target, None, &cases)?;
     if failed.is_empty() {
-        println!("without a fault all {} named cases of the {} pass", cases.len(), target.word());
+        println!(
+            "without a mutant, all {} listed cases of the {} pass",
+            cases.len(),
+            target.word()
+        );
         return Ok(());
     }
     let failed: Vec<String> = failed.into_iter().collect();
-    Err(format!("without a fault these do not pass: {}", failed.join(" ")))
+    Err(format!("these fail even without a mutant: {}", failed.join(" ")))
 }
 
 /// The suite, and the programs with their faults.
@@ -200,8 +204,12 @@ impl Suite {
         let mut cargo = repo::cargo();
         cargo.current_dir(&self.root).args(["build", "--locked", "--quiet"]);
         cargo.args(repo::AS_TESTED).args(["--bin", "conformance"]);
-        let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
-        if status.success() { Ok(()) } else { Err("the suite does not build".to_owned()) }
+        let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
+        if status.success() {
+            Ok(())
+        } else {
+            Err("the conformance suite does not compile".to_owned())
+        }
     }
 
     /// The cases that fail: of these, or of all of profile wire that are not slow when there
@@ -237,11 +245,11 @@ impl Suite {
             // All named cases at once, of which some wait for minutes.
             None => command.args(["--jobs", "3"]),
         };
-        let status = command.status().map_err(|error| format!("the suite: {error}"))?;
+        let status = command.status().map_err(|error| format!("conformance suite: {error}"))?;
         let text = fs::read_to_string(report.path()).map_err(|error| error.to_string())?;
-        let name = fault.unwrap_or("no fault");
+        let name = fault.unwrap_or("no mutant");
         let verdicts: Verdicts = serde_json::from_str(&text)
-            .map_err(|_| format!("{name}: the suite ended with {status} and no report"))?;
+            .map_err(|_| format!("{name}: the suite exited with {status} and wrote no report"))?;
         let not_passed = |case: &&Case| match fault {
             Some(_) => case.verdict == "fail",
             None => case.verdict != "pass",
@@ -259,7 +267,7 @@ impl Suite {
     /// is a fault of the check.
     fn notices(&self, fault: &str, line: &str) -> Outcome<bool> {
         let words = repo::words(line, |name| faulty::find(name, &self.programs));
-        let (program, arguments) = words.split_first().ok_or("an empty command")?;
+        let (program, arguments) = words.split_first().ok_or("empty command")?;
         let mut command = Command::new(program);
         command.current_dir(&self.root).args(arguments).env(VARIABLE, fault);
         let output = command.stdin(Stdio::null()).output();

@@ -79,9 +79,9 @@ impl Constants {
         if let Some(known) = self.known.borrow().get(path) {
             return known.clone();
         }
-        let constant = self.by_path.get(path).ok_or_else(|| format!("{path} is not known"))?;
+        let constant = self.by_path.get(path).ok_or_else(|| format!("unknown constant {path}"))?;
         // Stands until the value does, so that a circle ends.
-        let circle = Err(format!("{path} needs itself"));
+        let circle = Err(format!("{path} is defined in terms of itself"));
         self.known.borrow_mut().insert(path.to_owned(), circle);
         let value = match label_of(&constant.expression) {
             Some(label) => Ok(Value::Bytes(label)),

@@ -98,7 +98,7 @@ impl<'a> Parser<'a> {
                 call(word, inner)
             }
             Some(_) => {
-                let value = (self.named)(word).ok_or_else(|| format!("{word} is not known"))?;
+                let value = (self.named)(word).ok_or_else(|| format!("unknown name {word}"))?;
                 if self.takes("[") { self.element(&value) } else { Ok(value) }
             }
         }
@@ -109,7 +109,7 @@ impl<'a> Parser<'a> {
         while !self.takes("]") {
             match self.sum()? {
                 Value::Number(number) => numbers.push(number),
-                other => return Err(format!("{other} stands in a list of numbers")),
+                other => return Err(format!("unexpected {other} in a list of numbers")),
             }
             if !self.takes(",") {
                 self.expect("]")?;
@@ -160,8 +160,8 @@ impl<'a> Parser<'a> {
 
     fn stuck(&self) -> String {
         match self.rest.lines().next() {
-            Some(rest) => format!("`{rest}` is not understood"),
-            None => "something is missing at the end".to_owned(),
+            Some(rest) => format!("cannot parse `{rest}`"),
+            None => "unexpected end of expression".to_owned(),
         }
     }
 }
@@ -177,7 +177,7 @@ pub(super) fn number(word: &str) -> Result<i128, String> {
         Some(digits) => i128::from_str_radix(digits, 16),
         None => bare.parse(),
     }
-    .map_err(|_| format!("`{word}` is no number"))
+    .map_err(|_| format!("`{word}` is not a number"))
 }
 
 fn call(function: &str, inner: Value) -> Result<Value, String> {
@@ -189,7 +189,7 @@ fn call(function: &str, inner: Value) -> Result<Value, String> {
         (name, Value::Number(number)) if name.starts_with(char::is_uppercase) => {
             Ok(Value::Number(number))
         }
-        (name, inner) => Err(format!("{name}({inner}) is not understood")),
+        (name, inner) => Err(format!("unsupported call {name}({inner})")),
     }
 }
 
@@ -199,5 +199,5 @@ fn join(left: Value, right: Value, with: fn(i128, i128) -> Option<i128>) -> Resu
         (Value::Millis(a), Value::Millis(b)) => with(*a, *b).map(Value::Millis),
         _ => None,
     }
-    .ok_or_else(|| format!("{left} and {right} do not go together"))
+    .ok_or_else(|| format!("incompatible operands {left} and {right}"))
 }

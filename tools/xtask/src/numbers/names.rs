@@ -56,7 +56,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
                     report.fault(
                         path,
                         index + 1,
-                        format!("{word} is no label, code or constant; mend the name"),
+                        format!("{word} is not a label, code or constant; fix the name"),
                     );
                 }
             }
@@ -68,7 +68,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
                         report.fault(
                             path,
                             index + 1,
-                            format!("{start}{inside}{end} is nothing that proto knows; mend it"),
+                            format!("{start}{inside}{end} is not defined in proto/; fix the name"),
                         );
                     }
                 }

@@ -57,7 +57,11 @@ impl Seen<'_> {
         }
         for (line, value) in free {
             if !is_none(&value) && table.heading.contains('`') && taken.contains(&value) {
-                self.report.fault(path, line, format!("{value} is kept free and given; choose"));
+                self.report.fault(
+                    path,
+                    line,
+                    format!("{value} is both reserved and assigned; choose one"),
+                );
             }
         }
     }
@@ -71,7 +75,7 @@ impl Seen<'_> {
     ) -> Result<(), String> {
         let place = (path.to_owned(), row.line);
         if let Some((other, line)) = self.named.insert(constant.to_owned(), place) {
-            return Err(format!("{constant} has a row at {other}:{line} too; leave one"));
+            return Err(format!("{constant} also has a row at {other}:{line}; remove one"));
         }
         let name = bare(table.cell(row, "name").unwrap_or(""));
         if let Some((number, (file, line))) = self.protos.values.get(constant) {
@@ -80,7 +84,9 @@ impl Seen<'_> {
             return same(&said, &Value::Number(*number), constant, file, *line);
         }
         let Some(found) = self.constants.get(constant) else {
-            return Err(format!("{constant} is no constant of ours; mend the name or the row"));
+            return Err(format!(
+                "{constant} is not a constant in the code; fix the name or the row"
+            ));
         };
         let held = self
             .constants
@@ -126,7 +132,7 @@ fn same(said: &Value, held: &Value, name: &str, file: &str, line: usize) -> Resu
     if said == held {
         return Ok(());
     }
-    Err(format!("says {said}, and {name} is {held} ({file}:{line}); make them one"))
+    Err(format!("says {said}, but {name} is {held} ({file}:{line}); make them agree"))
 }
 
 /// `sign/card` goes with `label::SIGN_CARD`, `Auth` with `FRAME_TYPE_AUTH`.
@@ -137,6 +143,6 @@ fn named_alike(name: &str, constant: &str) -> Result<(), String> {
     if letters(constant).ends_with(&letters(name)) && !name.is_empty() {
         Ok(())
     } else {
-        Err(format!("`{name}` and {constant} are two names; mend one"))
+        Err(format!("`{name}` and {constant} are different names; fix one"))
     }
 }

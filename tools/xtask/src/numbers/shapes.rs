@@ -29,21 +29,24 @@ impl<'a> Shapes<'a> {
             let said = table.cell(row, "fields").unwrap_or("");
             let held = self.fields_of(message);
             let text = match held {
-                None => Some(format!("there is no message {message}; mend or remove the row")),
+                None => Some(format!("there is no message {message}; fix or remove the row")),
                 Some(held) if held.0 != said => {
-                    Some(format!("{message} has the fields {}; make them one", held.0))
+                    Some(format!("{message} has the fields {}; make them agree", held.0))
                 }
                 // What was given and withdrawn is not given again, so more may be kept.
                 Some(held) => match table.cell(row, "free from").unwrap_or("").parse::<i128>() {
                     Ok(free) if free > held.1 => None,
-                    _ => Some(format!("{message} is not free from there; {} is its last", held.1)),
+                    _ => Some(format!(
+                        "{message} has a different first free field number; its last field is {}",
+                        held.1
+                    )),
                 },
             };
             if let Some(text) = text {
                 report.fault(REGISTRY, row.line, text);
             }
             if !self.messages.insert(message.to_owned()) {
-                report.fault(REGISTRY, row.line, format!("{message} stands twice; leave one"));
+                report.fault(REGISTRY, row.line, format!("{message} is listed twice; remove one"));
             }
         }
     }
@@ -92,7 +95,9 @@ impl<'a> Shapes<'a> {
             }
             for (code, value) in given {
                 if (from..=to).contains(&value) {
-                    let text = format!("{code} is {value} and lies in what is kept free; choose");
+                    let text = format!(
+                        "{code} is {value}, which is in a reserved range; change one of them"
+                    );
                     report.fault(REGISTRY, row.line, text);
                 }
             }
@@ -109,9 +114,9 @@ impl<'a> Shapes<'a> {
             let text = match self.protos.methods.get(&key) {
                 Some((held, _)) if *held == kind => None,
                 Some((held, (file, line))) => {
-                    Some(format!("{method} is {held} ({file}:{line}), not {kind}; make them one"))
+                    Some(format!("{method} is {held} ({file}:{line}), not {kind}; make them agree"))
                 }
-                None => Some(format!("`{service}` has no {method}; mend the row")),
+                None => Some(format!("`{service}` has no {method}; fix the row")),
             };
             if let Some(text) = text {
                 report.fault(REGISTRY, row.line, text);

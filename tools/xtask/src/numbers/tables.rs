@@ -92,7 +92,7 @@ pub(super) fn value(cell: &str, unit: &str) -> Result<Value, String> {
         .into_iter()
         .map(|value| match value {
             Value::Number(number) => Ok(number),
-            other => Err(format!("{other} stands in a list of numbers")),
+            other => Err(format!("unexpected {other} in a list of numbers")),
         })
         .collect::<Result<_, _>>()
         .map(Value::List)
@@ -104,7 +104,7 @@ fn thousands(digits: &str) -> Result<String, String> {
     let first = groups.next().unwrap_or("");
     let well = groups.clone().count() == 0
         || (1..=3).contains(&first.len()) && groups.all(|group| group.len() == 3);
-    if well { Ok(digits.replace(',', "")) } else { Err(format!("`{digits}` is no number")) }
+    if well { Ok(digits.replace(',', "")) } else { Err(format!("`{digits}` is not a number")) }
 }
 
 fn in_unit(number: i128, unit: &str) -> Result<Value, String> {
@@ -117,6 +117,6 @@ fn in_unit(number: i128, unit: &str) -> Result<Value, String> {
         "min" => Value::Millis(number * 60_000),
         "h" => Value::Millis(number * 3_600_000),
         "d" | "days" => Value::Millis(number * 86_400_000),
-        other => return Err(format!("`{other}` is no unit that the tables use")),
+        other => return Err(format!("unknown unit `{other}`")),
     })
 }

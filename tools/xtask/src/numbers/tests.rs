@@ -183,7 +183,7 @@ fn nothing_is_wrong_with_what_agrees() {
 
 #[test]
 fn a_changed_value_is_found_on_either_side() {
-    one_fault(REGISTRY, "| 1,284 |", "| 1,285 |", "says 1285, and ENVELOPE_BYTES_MAX is 1284");
+    one_fault(REGISTRY, "| 1,284 |", "| 1,285 |", "says 1285, but ENVELOPE_BYTES_MAX is 1284");
     one_fault(REGISTRY, "256, 512, 1,024", "256, 512, 1,025", "says [256, 512, 1025]");
     one_fault(REGISTRY, "| 14 | d |", "| 15 | d |", "LIFE_MAX is 1209600 s");
     one_fault(REGISTRY, "| 14 | d |", "| 14 | h |", "LIFE_MAX");
@@ -201,9 +201,19 @@ fn a_changed_value_is_found_on_either_side() {
     one_fault(REGISTRY, "| versions | 1 |", "| versions | 1, 2 |", "SUPPORTED_VERSIONS is [1]");
     one_fault(REGISTRY, "2 version", "2 number", "has the fields 1 identity · 2 version;");
     one_fault(REGISTRY, "2 version", "3 version", "has the fields 1 identity · 2 version;");
-    one_fault(REGISTRY, "version | 3 |", "version | 2 |", "2 is its last");
-    one_fault(REGISTRY, "| 0x8010 |", "| 0x8000 |", "FRAME_TYPE_AUTH is 32769 and lies in");
-    one_fault(REGISTRY, "| 2 | 9 |", "| 1 | 9 |", "seal::BodyType::TEXT is 1 and lies in");
+    one_fault(REGISTRY, "version | 3 |", "version | 2 |", "its last field is 2");
+    one_fault(
+        REGISTRY,
+        "| 0x8010 |",
+        "| 0x8000 |",
+        "FRAME_TYPE_AUTH is 32769, which is in a reserved",
+    );
+    one_fault(
+        REGISTRY,
+        "| 2 | 9 |",
+        "| 1 | 9 |",
+        "seal::BodyType::TEXT is 1, which is in a reserved",
+    );
     one_fault(REGISTRY, "both ways", "unary", "Sync is both ways");
     one_fault("crates/model/src/limits/relay.rs", "7 * ", "8 * ", "relay::KEPT is 1900800 s");
     one_fault("crates/model/src/hash.rs", "v1/seal", "v1/seals", "label::SEAL");
@@ -233,38 +243,43 @@ fn a_row_too_many_is_found() {
         one_fault(REGISTRY, row, &format!("{row}{more}"), says);
     };
     let ext = "| ext | 256 | bytes | `EXT_BYTES_MAX` | ENV-01 |\n";
-    after(ext, "| tail | 1 | bytes | `TAIL_MAX` | |\n", "TAIL_MAX is no constant of ours");
-    after(ext, ext, "EXT_BYTES_MAX has a row at");
+    after(ext, "| tail | 1 | bytes | `TAIL_MAX` | |\n", "TAIL_MAX is not a constant in the code");
+    after(ext, ext, "EXT_BYTES_MAX also has a row at");
     after(
         "| `seal` | `label::SEAL` | hash |\n",
         "| `a` | `label::A` | |\n",
-        "label::A is no constant",
+        "label::A is not a constant",
     );
     let age = "| `AGE` | 4 | `BYE_REASON_AGE` |\n";
-    after(age, "| `OLD` | 5 | `BYE_REASON_OLD` |\n", "BYE_REASON_OLD is no constant");
-    after(age, "| old | 4 | – |\n", "4 is kept free and given");
+    after(age, "| `OLD` | 5 | `BYE_REASON_OLD` |\n", "BYE_REASON_OLD is not a constant");
+    after(age, "| old | 4 | – |\n", "4 is both reserved and assigned");
     let empty = "| Empty | – | 1 |\n";
     after(empty, "| Old | – | 1 |\n", "there is no message Old");
-    after(empty, empty, "Empty stands twice");
+    after(empty, empty, "Empty is listed twice");
     after("| `Sync` | both ways |\n", "| `Put` | unary |\n", "`RelayService` has no Put");
 }
 
 #[test]
 fn a_name_and_its_constant_go_together() {
-    one_fault(REGISTRY, "| `Auth` |", "| `Hello` |", "`Hello` and FRAME_TYPE_AUTH are two names");
-    one_fault(REGISTRY, "| `AGE` |", "| `DATE` |", "are two names");
+    one_fault(
+        REGISTRY,
+        "| `Auth` |",
+        "| `Hello` |",
+        "`Hello` and FRAME_TYPE_AUTH are different names",
+    );
+    one_fault(REGISTRY, "| `AGE` |", "| `DATE` |", "are different names");
 }
 
 #[test]
 fn what_the_text_names_is_known() {
     let gossip = "spec/gossip.md";
-    one_fault(gossip, "`SIGN_CARD`", "`SIGN_CARDS`", "gossip.md:1: SIGN_CARDS is no label");
-    one_fault(gossip, "Bye{AGE}", "Bye{DATE}", "Bye{DATE} is nothing that proto knows");
+    one_fault(gossip, "`SIGN_CARD`", "`SIGN_CARDS`", "gossip.md:1: SIGN_CARDS is not a label");
+    one_fault(gossip, "Bye{AGE}", "Bye{DATE}", "Bye{DATE} is not defined in proto/");
 }
 
 #[test]
 fn what_cannot_be_read_is_said() {
-    one_fault(REGISTRY, "| 14 | d |", "| 14 | moons |", "`moons` is no unit");
-    one_fault(REGISTRY, "| 1,284 |", "| 12,84 |", "`12,84` is no number");
-    one_fault("crates/model/src/limits.rs", "3_600", "hours(1)", "hours(1) is not understood");
+    one_fault(REGISTRY, "| 14 | d |", "| 14 | moons |", "unknown unit `moons`");
+    one_fault(REGISTRY, "| 1,284 |", "| 12,84 |", "`12,84` is not a number");
+    one_fault("crates/model/src/limits.rs", "3_600", "hours(1)", "unsupported call hours(1)");
 }

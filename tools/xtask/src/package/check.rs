@@ -10,7 +10,7 @@ use crate::report::Outcome;
 /// Runs `packaging/check/NAME` for each name, with the files beside it; whether all of them work.
 pub(super) fn run(checks: &[(&str, Vec<PathBuf>)], release: &Release) -> Outcome<bool> {
     if said(Command::new("id").arg("-u"))? != "0" {
-        return Err("--check mounts a system of its own: run it as root".to_owned());
+        return Err("--check needs root, because it mounts a clean system".to_owned());
     }
     let clean = clean_system(&release.out)?;
     let mut all_work = true;
@@ -56,8 +56,8 @@ fn clean_system(out: &Path) -> Outcome<PathBuf> {
     let release = Path::new("/etc/os-release");
     let text = fs::read_to_string(release).map_err(|error| at(release, &error))?;
     let version = text.lines().find_map(|line| line.strip_prefix("VERSION_CODENAME="));
-    let version = version.ok_or_else(|| at(release, &"names no version of Debian"))?;
-    println!("making a clean {version}, which takes minutes and is kept");
+    let version = version.ok_or_else(|| at(release, &"has no VERSION_CODENAME"))?;
+    println!("bootstrapping a clean {version}; this takes minutes, and the result is cached");
     // Under its name only when it is whole.
     let begun = out.join("clean-system.begun");
     if begun.exists() {
@@ -70,6 +70,6 @@ fn clean_system(out: &Path) -> Outcome<PathBuf> {
 
 fn succeeds(command: &mut Command) -> Outcome<bool> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let status = command.status().map_err(|error| format!("{name} does not start: {error}"))?;
+    let status = command.status().map_err(|error| format!("cannot start {name}: {error}"))?;
     Ok(status.success())
 }

@@ -15,8 +15,8 @@ pub(super) use debian::as_field;
 use super::{at, staging};
 use crate::report::Outcome;
 
-const BEGIN: &str = "The programs are built with libraries and fonts of others. Each text is\n\
-                     followed by what it stands for.\n";
+const BEGIN: &str = "These programs include third-party libraries and fonts. Each licence text\n\
+                     is followed by the components that it applies to.\n";
 
 /// What somebody else made and a program has in it.
 struct Library {
@@ -96,7 +96,7 @@ fn join(libraries: &[&Library]) -> String {
     let mut all = BEGIN.to_owned();
     for (text, names) in texts.into_values() {
         let names: String = names.into_iter().collect();
-        all += &format!("\n{rule}\n{text}\n\nThis stands for:\n{names}");
+        all += &format!("\n{rule}\n{text}\n\nApplies to:\n{names}");
     }
     all
 }

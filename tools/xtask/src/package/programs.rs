@@ -25,9 +25,9 @@ pub(super) fn build(root: &Path) -> Outcome<PathBuf> {
     for name in NAMES {
         cargo.args(["--bin", name]);
     }
-    let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
     if !status.success() {
-        return Err("the programs do not build".to_owned());
+        return Err("the binaries do not compile".to_owned());
     }
     Ok(root.join("target").join(PROFILE))
 }
@@ -44,7 +44,7 @@ pub(super) fn split(built: &Path, release: &Release) -> Outcome<Programs> {
         fs::copy(&from, &program).map_err(|error| at(&from, &error))?;
         split_one(&program, &debug.join(format!("{name}.debug")))?;
         println!(
-            "{:>6.1} MB  {name}, of {:.1} MB with debug information",
+            "{:>6.1} MB  {name} ({:.1} MB with debug information)",
             megabytes(&program)?,
             megabytes(&from)?
         );
@@ -77,7 +77,7 @@ impl Programs {
             newest = newest.max(newest_glibc(&headers));
         }
         match newest {
-            (0, 0) => Err(format!("{names:?} name no version of the C library")),
+            (0, 0) => Err(format!("{names:?} refer to no glibc version")),
             (major, minor) => Ok(format!("{major}.{minor}")),
         }
     }

@@ -66,7 +66,10 @@ impl Staging {
             let written = scope
                 .spawn(move || stdin.map_or(Ok(()), |mut stdin| stdin.write_all(text.as_bytes())));
             let output = gzip.wait_with_output().map_err(failed)?;
-            written.join().map_err(|_| "gzip: not written".to_owned())?.map_err(failed)?;
+            written
+                .join()
+                .map_err(|_| "gzip: the writer thread panicked".to_owned())?
+                .map_err(failed)?;
             Ok::<_, String>(output.stdout)
         })?;
         self.write(path, &bytes, Kind::Data)

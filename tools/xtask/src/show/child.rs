@@ -30,7 +30,7 @@ pub(crate) fn bound<W: AsRef<OsStr>>(wrapper: &[W]) -> Command {
 /// Starts what [`bound`] has begun.
 pub(crate) fn start_bound(command: &mut Command) -> Result<std::process::Child, Problem> {
     let started = command.stdin(Stdio::null()).spawn();
-    started.map_err(|error| format!("setpriv does not start ({error}): install util-linux"))
+    started.map_err(|error| format!("cannot start setpriv ({error}): install util-linux"))
 }
 
 /// The program under test.
@@ -73,7 +73,7 @@ impl Program {
                 .get(name)
                 .and_then(Value::as_str)
                 .map(str::to_owned)
-                .ok_or_else(|| format!("`tortalk address --json` shows no `{name}`: {address}"))
+                .ok_or_else(|| format!("`tortalk address --json` has no `{name}`: {address}"))
         };
         Ok(Profile {
             dir: dir.to_owned(),
@@ -85,7 +85,7 @@ impl Program {
     /// Runs one command to its end and returns the object that it printed.
     pub(crate) fn say(&self, dir: &Path, arguments: &[&str]) -> Result<Value, Problem> {
         let mut lines = self.say_lines(dir, arguments)?;
-        lines.pop().ok_or_else(|| format!("tortalk {}: says nothing", arguments.join(" ")))
+        lines.pop().ok_or_else(|| format!("tortalk {}: no output", arguments.join(" ")))
     }
 
     /// Runs one command to its end and returns the lines that it printed.
@@ -170,7 +170,7 @@ impl Child {
         let line = format!("{request}\n");
         self.stdin
             .write_all(line.as_bytes())
-            .map_err(|error| format!("the node takes no requests: {error}"))?;
+            .map_err(|error| format!("cannot send a request to the node: {error}"))?;
         Ok(id)
     }
 
@@ -199,14 +199,14 @@ impl Child {
                 return Ok(found);
             }
             if Instant::now() > deadline {
-                return Err(format!("waited in vain for {what}; the last answer: {answer}"));
+                return Err(format!("timed out waiting for {what}; last response: {answer}"));
             }
             std::thread::sleep(ASK_AGAIN_AFTER);
         }
     }
 
     fn answer(&mut self, id: u64) -> Result<Value, Problem> {
-        let answer = self.wait_for("the answer to a request", |line| line["id"] == id)?;
+        let answer = self.wait_for("the response to a request", |line| line["id"] == id)?;
         match answer.get("ok") {
             Some(ok) => Ok(ok.clone()),
             None => Err(format!("the node refused: {}", answer["error"]["message"])),
@@ -240,9 +240,11 @@ impl Child {
             match self.lines.recv_timeout(left) {
                 Ok(line) if fits(&line) => return Ok(line),
                 Ok(line) => self.events.push_back(line),
-                Err(RecvTimeoutError::Timeout) => return Err(format!("waited in vain for {what}")),
+                Err(RecvTimeoutError::Timeout) => {
+                    return Err(format!("timed out waiting for {what}"));
+                }
                 Err(RecvTimeoutError::Disconnected) => {
-                    return Err(format!("the node ended while {what} was awaited"));
+                    return Err(format!("the node exited while waiting for {what}"));
                 }
             }
         }

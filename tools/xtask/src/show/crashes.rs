@@ -17,23 +17,22 @@ use crate::repo;
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Whose store
+    /// Store to test
     #[arg(long, value_enum, default_value = "both")]
     store: Which,
-    /// Look at every N-th moment with every choice of what was lost, and at the
-    /// others with three
+    /// Try every pattern of lost writes at every N-th crash point, and three patterns at the others
     #[arg(long, value_name = "N", default_value_t = 4)]
     every: usize,
-    /// Random choices at each of the former
+    /// Number of random patterns at each fully tested crash point
     #[arg(long, value_name = "N", default_value_t = 8)]
     subsets: u64,
-    /// What these depend on
+    /// Seed for the random patterns
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// One moment and choice alone, as a failure names it: `812/without-3`
+    /// Replay one crash point and pattern, as named by a failure: `812/without-3`
     #[arg(long, value_name = "CUT/CHOICE")]
     only: Option<String>,
-    /// Lay what was left then into this new folder, to look at
+    /// Write the files left by that crash to this new directory, for inspection
     #[arg(long, value_name = "FOLDER", requires = "only")]
     keep: Option<String>,
 }
@@ -72,9 +71,9 @@ fn build() -> Result<PathBuf, Problem> {
     for (_, example) in SWEEPS {
         cargo.args(["--example", example]);
     }
-    let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
     if !status.success() {
-        return Err("the programs do not build".to_owned());
+        return Err("the binaries do not compile".to_owned());
     }
     let target =
         std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| "target".into(), PathBuf::from);
@@ -100,6 +99,6 @@ fn sweep(options: &Options, program: &Path) -> Result<bool, Problem> {
     match status.code() {
         Some(0) => Ok(true),
         Some(1) => Ok(false),
-        _ => Err(format!("{shown} could not find out: {status}")),
+        _ => Err(format!("{shown} could not complete: {status}")),
     }
 }

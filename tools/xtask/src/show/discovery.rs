@@ -12,16 +12,16 @@ use super::{Build, Problem, namespace, scratch};
 enum By {
     /// Beacons on loopback, mDNS off
     Beacon,
-    /// mDNS alone, in a network namespace of its own
+    /// mDNS only, in a separate network namespace
     Mdns,
 }
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// How they find each other
+    /// Discovery mechanism
     #[arg(long, value_enum)]
     by: By,
-    /// Starts, each with a new profile
+    /// Number of starts, each with a new profile
     #[arg(long, default_value_t = 100)]
     starts: usize,
     #[command(flatten)]
@@ -61,7 +61,7 @@ fn starts(program: &Program, count: usize, settings: &str) -> Result<Vec<Duratio
         })?;
         samples.push(node.started.elapsed());
         node.stop()?;
-        waiting_node.wait_for("the end of the link", |line| {
+        waiting_node.wait_for("the link to close", |line| {
             line["event"] == "peer_down" && line["identity"] == profile.identity
         })?;
         waiting_node.drain();

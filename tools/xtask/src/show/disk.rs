@@ -33,7 +33,7 @@ impl Disk {
             .seek(SeekFrom::Start(0))
             .and_then(|_| self.file.write_all(&self.block))
             .and_then(|()| self.file.sync_data());
-        synced.map_err(|error| format!("the disk does not sync: {error}"))?;
+        synced.map_err(|error| format!("cannot sync to disk: {error}"))?;
         self.samples.push(started.elapsed());
         Ok(())
     }

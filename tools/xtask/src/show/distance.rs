@@ -20,15 +20,15 @@ pub(crate) fn run() -> Result<bool, Problem> {
     cargo.args(["test", "--locked", "--package", "tortalk-mesh", "--test", "it", "--"]);
     cargo.args([TESTS.0, "--nocapture"]);
     let output = cargo.stderr(Stdio::inherit()).output();
-    let output = output.map_err(|error| format!("cargo does not start: {error}"))?;
+    let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
     let said = String::from_utf8_lossy(&output.stdout);
     print!("{}", table(&said));
     let result = said.lines().find(|line| line.starts_with("test result: "));
-    let result = result.unwrap_or("there is no result");
+    let result = result.unwrap_or("no test result found");
     println!("{result}");
     let all = format!("test result: ok. {} passed;", TESTS.1);
     if output.status.success() && !result.starts_with(&all) {
-        return Err(format!("there are {} stories to be told", TESTS.1));
+        return Err(format!("expected {} scenarios to run", TESTS.1));
     }
     Ok(output.status.success())
 }

@@ -63,17 +63,17 @@ impl Host {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
-            .map_err(|error| format!("unshare does not start: {error}"))?;
+            .map_err(|error| format!("cannot start unshare: {error}"))?;
         let mut line = String::new();
         if let Some(stdout) = keeper.stdout.take() {
             let read = BufReader::new(stdout).read_line(&mut line);
-            read.map_err(|error| format!("no namespace: {error}"))?;
+            read.map_err(|error| format!("cannot create a namespace: {error}"))?;
         }
         let host = Self { keeper, cables: 0 };
         if line == "up\n" {
             Ok(host)
         } else {
-            Err("a namespace was not made: see above".to_owned())
+            Err("cannot create a namespace: see above".to_owned())
         }
     }
 
@@ -174,9 +174,11 @@ impl Traffic {
         let mut all = Self::default();
         for port in ports {
             let link = links.iter().find(|link| link["ifname"] == *port.0);
-            let received = link.map(|link| &link["stats64"]["rx"]).ok_or("a cable is gone")?;
-            all.bytes += received["bytes"].as_u64().ok_or("ip -s -j shows no bytes")?;
-            all.packets += received["packets"].as_u64().ok_or("ip -s -j shows no packets")?;
+            let received =
+                link.map(|link| &link["stats64"]["rx"]).ok_or("a network interface is missing")?;
+            all.bytes += received["bytes"].as_u64().ok_or("ip -s -j reports no byte count")?;
+            all.packets +=
+                received["packets"].as_u64().ok_or("ip -s -j reports no packet count")?;
         }
         Ok(all)
     }
@@ -209,7 +211,7 @@ fn unchanged<T: PartialEq + Debug>(
             return Ok(seen);
         }
         if Instant::now() > deadline {
-            return Err(format!("waited in vain for {what}; seen at last: {seen:?}"));
+            return Err(format!("timed out waiting for {what}; last seen: {seen:?}"));
         }
     }
 }
@@ -218,7 +220,7 @@ fn unchanged<T: PartialEq + Debug>(
 fn carried(node: &mut super::child::Child) -> Result<u64, Problem> {
     let status = node.request(json!({"do": "status"}))?;
     let carried = status["carried"]["envelopes"].as_u64();
-    carried.ok_or_else(|| "`status` does not say what is carried".to_owned())
+    carried.ok_or_else(|| "`status` does not report carried envelopes".to_owned())
 }
 
 fn ip(arguments: &[&str]) -> Result<(), Problem> {

@@ -22,19 +22,19 @@ use talk::{Round, Step, Talk, Victim};
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// What is between the sender and the recipient
+    /// Path between sender and recipient
     #[arg(long, value_enum, default_value = "link")]
     path: Way,
-    /// Rounds that count
+    /// Number of counted rounds
     #[arg(long, default_value_t = 1000)]
     rounds: usize,
-    /// Messages in a round
+    /// Messages per round
     #[arg(long, default_value_t = 6)]
     messages: usize,
-    /// Conversations at the same time, each with processes of its own
+    /// Number of parallel conversations, each with its own processes
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=16))]
     workers: u8,
-    /// Chooses moments and victims
+    /// Seed for choosing which process to kill and when
     #[arg(long, default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
@@ -46,11 +46,11 @@ pub(crate) struct Options {
 /// What is between the sender and the recipient.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Way {
-    /// Nothing but a link
+    /// A direct link
     Link,
-    /// A common contact; the two never link
+    /// A mutual contact; sender and recipient never link
     Carrier,
-    /// A relay; nobody links
+    /// A relay; no nodes link
     Relay,
 }
 
@@ -123,8 +123,8 @@ fn work(
             let seconds = settling.elapsed().as_secs_f64();
             let (who, least) = (victim.words(), least.words());
             println!(
-                "round {number}, {who} killed, least: {least}: settled after {seconds:.1} s, \
-                 {lost} lost, {doubled} doubled, {unconfirmed} never confirmed"
+                "round {number}, {who} killed, least advanced: {least}: settled after \
+                 {seconds:.1} s, {lost} lost, {doubled} duplicated, {unconfirmed} never confirmed"
             );
         }
         tally.round.add(round);
@@ -186,14 +186,14 @@ impl Tally {
         let seconds = took.as_secs();
         println!("{} rounds counted, {} all confirmed, {seconds} s", self.counted, self.idle);
         println!(
-            "all delivered after {:.1} s at most; later than {} s: {} rounds",
+            "all delivered within {:.1} s; slower than {} s: {} rounds",
             self.slowest.as_secs_f64(),
             SLOW.as_secs(),
             self.slow
         );
         let Round { lost, doubled, unconfirmed } = self.round;
         println!(
-            "{lost} lost, {doubled} doubled, {unconfirmed} never confirmed of {} messages",
+            "{lost} lost, {doubled} duplicated, {unconfirmed} never confirmed of {} messages",
             self.messages
         );
     }

@@ -13,7 +13,7 @@ use super::{Build, Problem, scratch};
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Messages, one after the other
+    /// Number of sequential messages
     #[arg(long, default_value_t = 200)]
     messages: usize,
     #[command(flatten)]

@@ -23,7 +23,8 @@ pub(crate) fn enter(arguments: &[String], setup: &str) -> Result<(), Problem> {
     if std::env::var_os(INSIDE).is_some() {
         return Ok(());
     }
-    let this = std::env::current_exe().map_err(|error| format!("cannot find myself: {error}"))?;
+    let this = std::env::current_exe()
+        .map_err(|error| format!("cannot find the current executable: {error}"))?;
     // As root without, as a user with a user namespace around it.
     let is_root = Command::new("id").arg("-u").output().is_ok_and(|out| out.stdout == b"0\n");
     let flags = if is_root { "-n" } else { "-rn" };
@@ -39,12 +40,12 @@ pub(crate) fn enter(arguments: &[String], setup: &str) -> Result<(), Problem> {
 #[cfg(unix)]
 fn become_it(command: &mut Command) -> Problem {
     use std::os::unix::process::CommandExt as _;
-    format!("unshare does not start: {}", command.exec())
+    format!("cannot start unshare: {}", command.exec())
 }
 
 #[cfg(not(unix))]
 fn become_it(_command: &mut Command) -> Problem {
-    "network namespaces are a thing of Linux".to_owned()
+    "network namespaces need Linux".to_owned()
 }
 
 /// Whether there can be namespaces here, and the program that furnishes them.
@@ -56,11 +57,11 @@ fn check(flags: &str) -> Result<(), Problem> {
         let output = Command::new(program)
             .args(arguments)
             .output()
-            .map_err(|error| format!("{program} does not start ({error}): install {package}"))?;
+            .map_err(|error| format!("cannot start {program} ({error}): install {package}"))?;
         if !output.status.success() {
             let why = String::from_utf8_lossy(&output.stderr);
             return Err(format!(
-                "no network namespaces here ({}): run as root, or allow user namespaces",
+                "network namespaces are unavailable ({}): run as root, or allow user namespaces",
                 why.trim()
             ));
         }

@@ -13,7 +13,7 @@ use super::{Problem, build};
 
 #[derive(Args, Clone)]
 pub(crate) struct RelayBuild {
-    /// Use this relay instead of building one
+    /// Use this relay binary instead of building one
     #[arg(long, value_name = "PATH")]
     pub(crate) relay_binary: Option<PathBuf>,
 }
@@ -113,7 +113,7 @@ impl Relay {
         loop {
             let line = lines
                 .recv_timeout(PATIENCE)
-                .map_err(|_| "the relay did not begin to listen".to_owned())?;
+                .map_err(|_| "the relay did not start listening".to_owned())?;
             if let Some(address) = line.strip_prefix("metrics ") {
                 self.metrics = address.parse().ok();
             }
@@ -149,7 +149,7 @@ impl Relay {
         let wanted = format!("tortalk_relay_{name} ");
         text.lines()
             .find_map(|line| line.strip_prefix(&wanted)?.parse().ok())
-            .ok_or_else(|| format!("the relay does not count {name}"))
+            .ok_or_else(|| format!("the relay has no counter {name}"))
     }
 }
 

@@ -19,7 +19,7 @@ use super::{Build, Problem, scratch};
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Messages, one after the other
+    /// Number of sequential messages
     #[arg(long, default_value_t = 50)]
     messages: usize,
     #[command(flatten)]
@@ -76,7 +76,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         let seen_enough = |count: usize| count >= options.messages;
         let enough = [seen.inputs, seen.syncs, seen.promises].into_iter().all(seen_enough);
         if !enough {
-            println!("  the trace shows too little to judge");
+            println!("  the trace has too few events for a verdict");
         }
         holds &= seen.early.is_empty() && enough;
     }

@@ -28,13 +28,13 @@ const PORT: u16 = 45_890;
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Contacts of the profile
+    /// Number of contacts in the profile
     #[arg(long, default_value_t = 5_000)]
     contacts: u32,
-    /// Messages of its history
+    /// Number of messages in its history
     #[arg(long, default_value_t = 1_000_000)]
     messages: u32,
-    /// How often each thing is done
+    /// Repetitions of each operation
     #[arg(long, default_value_t = 50)]
     times: usize,
     #[command(flatten)]
@@ -70,7 +70,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let mut holds = against("start to ready", began.elapsed(), START_MAX);
     let mut engine = Engine::of(&alice)?;
     let took = engine.rest();
-    println!("{:<28} {:>12}", "and then, beside all else", ms(took));
+    println!("{:<28} {:>12}", "then, in the background", ms(took));
     for child in [&mut alice, &mut bob] {
         registered(child, HOST)?;
     }
@@ -94,7 +94,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     alice.request(json!({"do": "remove", "who": "person 7"}))?;
     let answered = engine.since();
     println!("{:<28} {:>12}", "removing a contact", ms(answered));
-    println!("{:<28} {:>12}", "and telling all others", ms(engine.rest()));
+    println!("{:<28} {:>12}", "and notifying all others", ms(engine.rest()));
     alice.stop()?;
     bob.stop()?;
     Ok(holds)
@@ -110,7 +110,7 @@ struct Event {
 
 const EVENTS: [Event; 5] = [
     Event {
-        name: "a text to somebody away",
+        name: "text to an offline contact",
         // The request, and the relay's word.
         steps: 2,
         happens: |alice, _, n| {
@@ -119,7 +119,7 @@ const EVENTS: [Event; 5] = [
         },
     },
     Event {
-        name: "a text and its receipt",
+        name: "text and its receipt",
         // The request, the acknowledgement, and the receipt.
         steps: 3,
         happens: |alice, _, n| {
@@ -129,7 +129,7 @@ const EVENTS: [Event; 5] = [
         },
     },
     Event {
-        name: "a text that comes",
+        name: "incoming text",
         // The text, and the acknowledgement of its receipt.
         steps: 2,
         happens: |_, bob, n| {
@@ -139,7 +139,7 @@ const EVENTS: [Event; 5] = [
         },
     },
     Event {
-        name: "another name for a contact",
+        name: "renaming a contact",
         steps: 1,
         happens: |alice, _, n| {
             let name = format!("renamed {n}");
@@ -148,7 +148,7 @@ const EVENTS: [Event; 5] = [
         },
     },
     Event {
-        name: "a page of a conversation",
+        name: "one page of a conversation",
         steps: 1,
         happens: |alice, _, n| {
             let with = format!("person {}", 2000 + n);
@@ -165,8 +165,8 @@ fn fill(options: &Options, dir: &Path, relay_key: &str) -> Result<(), Problem> {
     cargo.args(["large_profile", "--"]).arg(dir);
     cargo.args([&options.contacts.to_string(), &options.messages.to_string()]);
     cargo.args([HOST, &PORT.to_string(), relay_key]);
-    let status = cargo.status().map_err(|error| format!("cargo does not start: {error}"))?;
-    if status.success() { Ok(()) } else { Err("the profile was not made".to_owned()) }
+    let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
+    if status.success() { Ok(()) } else { Err("the profile was not created".to_owned()) }
 }
 
 /// The thread of a node that decides and stores.
@@ -185,7 +185,7 @@ impl Engine {
                 return Ok(Self { schedule: path.join("schedstat"), seen: Duration::ZERO });
             }
         }
-        Err("the node has no thread called engine".to_owned())
+        Err("the node has no thread named engine".to_owned())
     }
 
     /// The processor time that it took so far.

@@ -173,13 +173,16 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         };
         match dependencies(text) {
             Ok(found) => found.iter().for_each(|d| check_one(name, &path, d, report)),
-            Err(problem) => report.fault(&path, 0, format!("{problem}; mend the manifest")),
+            Err(problem) => report.fault(&path, 0, format!("{problem}; fix the manifest")),
         }
         if !ARROWS.iter().any(|(known, _)| known == &name) {
             report.fault(
                 &path,
                 0,
-                format!("crate {name} is in no arrow; add it to ARROWS in tidy/arrows.rs"),
+                format!(
+                    "crate {name} has no list of allowed dependencies; add it to ARROWS in \
+                     tidy/arrows.rs"
+                ),
             );
         }
     }
@@ -190,7 +193,10 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             report.fault(
                 path,
                 found.line,
-                format!("conformance builds on {}; it uses nothing under crates/", found.package),
+                format!(
+                    "conformance depends on {}; it must not use any crate of this workspace",
+                    found.package
+                ),
             );
         }
     }
@@ -203,7 +209,7 @@ fn check_one(name: &str, path: &str, dependency: &Dependency, report: &mut Repor
             report.fault(
                 path,
                 dependency.line,
-                format!("{name} may not build on {target}; see the arrows in crates/README.md"),
+                format!("{name} may not depend on {target}; see crates/README.md"),
             );
         }
         return;
@@ -218,8 +224,8 @@ fn check_one(name: &str, path: &str, dependency: &Dependency, report: &mut Repor
                 path,
                 dependency.line,
                 format!(
-                    "sans-IO crate {name} may not build on {package}; move the use to a driver, \
-                     or argue for a row in tidy/arrows.rs"
+                    "sans-IO crate {name} may not depend on {package}; move the use to a driver, \
+                     or justify a new row in tidy/arrows.rs"
                 ),
             );
         }
@@ -234,7 +240,7 @@ fn check_one(name: &str, path: &str, dependency: &Dependency, report: &mut Repor
         report.fault(
             path,
             dependency.line,
-            format!("{package} is named by {} only; go through them", names.join(", ")),
+            format!("{package} may be used only by {}; go through those crates", names.join(", ")),
         );
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     let packages = match packages(lock) {
         Ok(packages) => packages,
         Err(problem) => {
-            report.fault(LOCK, 0, format!("{problem}; let cargo write it"));
+            report.fault(LOCK, 0, format!("{problem}; regenerate it with cargo"));
             return;
         }
     };
@@ -25,7 +25,10 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             report.fault(
                 LOCK,
                 0,
-                format!("{program} builds on {name}, with which it could open; cut that path"),
+                format!(
+                    "{program} depends on {name}, which would let it open envelopes; remove that \
+                     dependency"
+                ),
             );
         }
     }

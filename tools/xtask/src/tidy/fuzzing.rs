@@ -28,7 +28,8 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let source = Source::new(text);
         for (offset, _) in source.words().filter(|(_, word)| *word == "fuzzing") {
             if asks(&source, offset) && !FILES.contains(&path) {
-                let text = "`cfg(fuzzing)` outside its files; see FILES in tidy/fuzzing.rs";
+                let text =
+                    "`cfg(fuzzing)` is not allowed in this file; see FILES in tidy/fuzzing.rs";
                 report.fault(path, source.line(offset), text);
             }
         }
@@ -40,7 +41,11 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 && text.matches("mod fuzzing;").count() == 1
         });
         if !behind || !FILES.contains(&library.as_str()) {
-            report.fault(path, 1, "it is in every build; put #[cfg(fuzzing)] before its `mod`");
+            report.fault(
+                path,
+                1,
+                "this module is in every build; put #[cfg(fuzzing)] before its `mod`",
+            );
         }
     }
     for (path, text) in tree.matching("fuzz/fuzz_targets/", ".rs") {

@@ -85,7 +85,8 @@ impl Layers {
             for (line, part) in named_from_the_root(source, &root, module.len()) {
                 // The shared type is imported from where the parts are joined.
                 if self.parts.contains(&&*part) && self.height(&part) > self.height(module[0]) {
-                    let why = format!("{part} is built on this; move what both need below them");
+                    let why =
+                        format!("{part} is in a higher layer; move the shared code below both");
                     report.fault(path, line, why);
                 }
             }
@@ -108,7 +109,8 @@ impl Layers {
                 if let Some(part) = owner.filter(|part| self.height(part) > self.height(module[0]))
                 {
                     let why = format!(
-                        "{member} is of {part}, which is built on this; return what it has to know"
+                        "{member} belongs to {part}, which is in a higher layer; return the data \
+                         that it needs"
                     );
                     report.fault(path, source.line(at), why);
                 }

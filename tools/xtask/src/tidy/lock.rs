@@ -31,7 +31,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 report.fault(
                     path,
                     index + 1,
-                    "a package from elsewhere than the standard registry; use a published one",
+                    "this package is not from the default registry; use a published one",
                 );
             }
         }
@@ -55,7 +55,8 @@ fn check_reasons(path: &str, section: &str, tree: &Tree, report: &mut Report) {
         // Versions and features contain no '#', so the first one starts a comment.
         let reason = rest.split_once('#').map_or("", |(_, reason)| reason.trim());
         if !AGREED.contains(&name) && reason.len() < 8 {
-            let text = format!("{name} has no reason; say behind it in a comment what it is for");
+            let text =
+                format!("{name} has no reason; add a comment on its line that says what it is for");
             report.fault(path, index + 1, text);
         }
     }

@@ -13,9 +13,10 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             for (at, condition) in conditions(&source) {
                 let asks = |what| words(condition).any(|(_, word)| word == what);
                 let why = if asks("feature") {
-                    "a program is the same in every build; faults stand in conformance/mutants"
+                    "shipped crates must be the same in every build; mutants belong in \
+                     conformance/mutants"
                 } else if asks("test") && !modules.iter().any(|module| module.contains(&at)) {
-                    "this is for tests alone; move it into a module of tests"
+                    "test-only code; move it into a test module"
                 } else {
                     continue;
                 };

@@ -40,7 +40,11 @@ fn check_library(path: &str, source: &Source<'_>, code: &str, report: &mut Repor
         .map(|line| format!("{} ", line.trim_start_matches("//!")))
         .collect();
     if !doc.split(|c: char| !c.is_alphanumeric()).any(|word| word == "never") {
-        report.fault(path, 1, "the crate's doc does not say what it never does; add that sentence");
+        report.fault(
+            path,
+            1,
+            "the crate's doc comment does not say what it never does; add that sentence",
+        );
     }
 }
 
@@ -71,7 +75,7 @@ fn check_examples(tree: &Tree, folder: &str, report: &mut Report) {
         });
         for (number, _) in fences.step_by(2).filter(|(_, language)| *language != "text") {
             let why =
-                format!("this example is never run; take `doctest = false` out of {manifest}");
+                format!("this example is never run; remove `doctest = false` from {manifest}");
             report.fault(path, number, why);
         }
     }

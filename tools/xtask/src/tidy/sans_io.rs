@@ -12,9 +12,12 @@ use crate::rust::Source;
 const WORDS: &[(&[&str], &str)] = &[
     (&["Instant", "SystemTime"], "take model::time values as arguments"),
     (&["TcpStream", "TcpListener", "UdpSocket"], "return bytes to the driver"),
-    (&["HashMap", "HashSet", "RandomState"], "use BTreeMap or BTreeSet: same order every run"),
+    (
+        &["HashMap", "HashSet", "RandomState"],
+        "use BTreeMap or BTreeSet, whose order is deterministic",
+    ),
     (&["getrandom", "OsRng", "thread_rng"], "take &mut dyn Entropy as an argument"),
-    (&["tokio", "async"], "return what to do and let the driver do it"),
+    (&["tokio", "async"], "return an action for the driver to execute"),
     (&["println", "eprintln"], "return an event"),
 ];
 
@@ -54,7 +57,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         let path = format!("crates/{name}/clippy.toml");
         let text = tree.text(&path).unwrap_or("");
         for entry in CLIPPY_ENTRIES.iter().filter(|entry| !text.contains(*entry)) {
-            report.fault(&path, 0, format!("does not name {entry}; sans-IO crates forbid it"));
+            report.fault(&path, 0, format!("does not list {entry}; sans-IO crates must forbid it"));
         }
         if Some(text) != first {
             let first = SANS_IO[0];

@@ -35,39 +35,49 @@ fn arrows_follow_the_table() {
         arrows::check,
         &[(at, "[dependencies]\ntortalk-model.workspace = true\ntortalk-seal.workspace = true\n")],
         "crates/keys/Cargo.toml:3: ",
-        "keys may not build on seal",
+        "keys may not depend on seal",
     );
     one(
         arrows::check,
         &[("crates/mesh/Cargo.toml", "[dependencies]\ntortalk-store.workspace = true\n")],
         "crates/mesh/Cargo.toml:2: ",
-        "mesh may not build on store",
+        "mesh may not depend on store",
     );
     one(
         arrows::check,
         &[(at, "[dependencies]\nalias = { package = \"tortalk-node\", path = \"../node\" }\n")],
         "crates/keys/Cargo.toml:2: ",
-        "keys may not build on node",
+        "keys may not depend on node",
     );
     one(
         arrows::check,
         &[(at, "[target.'cfg(unix)'.dependencies]\ntortalk-wire = { workspace = true }\n")],
         "crates/keys/Cargo.toml:2: ",
-        "keys may not build on wire",
+        "keys may not depend on wire",
     );
     one(
         arrows::check,
         &[("crates/cli/Cargo.toml", "[dev-dependencies]\ntortalk-mesh.workspace = true\n")],
         "crates/cli/Cargo.toml:2: ",
-        "cli may not build on mesh",
+        "cli may not depend on mesh",
     );
-    one(arrows::check, &[("crates/new/Cargo.toml", "")], "crates/new/Cargo.toml:1: ", "no arrow");
-    one(arrows::check, &[(at, "[dependencies\n")], "crates/keys/Cargo.toml:1: ", "mend");
+    one(
+        arrows::check,
+        &[("crates/new/Cargo.toml", "")],
+        "crates/new/Cargo.toml:1: ",
+        "no list of allowed dependencies",
+    );
+    one(
+        arrows::check,
+        &[(at, "[dependencies\n")],
+        "crates/keys/Cargo.toml:1: ",
+        "fix the manifest",
+    );
     one(
         arrows::check,
         &[("conformance/Cargo.toml", "[dependencies]\ntortalk-model = { path = \"..\" }\n")],
         "conformance/Cargo.toml:2: ",
-        "nothing under crates/",
+        "must not use any crate",
     );
 }
 
@@ -80,19 +90,19 @@ fn libraries_follow_their_tables() {
         arrows::check,
         &[(mesh, "[dependencies]\nserde.workspace = true\n")],
         "crates/mesh/Cargo.toml:2: ",
-        "sans-IO crate mesh may not build on serde",
+        "sans-IO crate mesh may not depend on serde",
     );
     one(
         arrows::check,
         &[("crates/store/Cargo.toml", "[dependencies]\ntokio.workspace = true\n")],
         "crates/store/Cargo.toml:2: ",
-        "tokio is named by",
+        "tokio may be used only by",
     );
     one(
         arrows::check,
         &[("crates/relay/Cargo.toml", "[dependencies]\norion = \"0.18\"\n")],
         "crates/relay/Cargo.toml:2: ",
-        "orion is named by seal",
+        "orion may be used only by seal",
     );
 }
 
@@ -292,7 +302,7 @@ fn dependencies_have_reasons_and_one_origin() {
     let bad = format!("{manifest}# Some reason above.\nodd = \"1\" # short\n");
     one(lock::check, &[("Cargo.toml", &bad)], "Cargo.toml:9: ", "odd has no reason");
     let lock = format!("{}\nsource = \"git+https://example.org/x\"\n", words::LOCK_SOURCE);
-    one(lock::check, &[("Cargo.lock", &lock)], "Cargo.lock:2: ", "standard registry");
+    one(lock::check, &[("Cargo.lock", &lock)], "Cargo.lock:2: ", "default registry");
 }
 
 #[test]
@@ -389,12 +399,12 @@ fn a_part_calls_none_that_is_built_on_it() {
         clean(layers::check, &with(level));
     }
     for (up, what) in [
-        ("impl Mesh { fn a(&self) { self.seal(); } }", "seal is of messages"),
-        ("impl Mesh { fn a(&self) { self\n.relays.wake(); } }", "relays is of relays"),
-        ("impl Mesh { fn a(&self) { b(Self::seal); } }", "seal is of messages"),
-        ("impl Mesh { fn a(&self) { self.tick(); } }", "tick is of mesh"),
-        ("fn a(mesh: &Mesh) { mesh.seal(); }", "seal is of messages"),
-        ("fn a(all: &Mesh) { Mesh::seal(all); }", "seal is of messages"),
+        ("impl Mesh { fn a(&self) { self.seal(); } }", "seal belongs to messages"),
+        ("impl Mesh { fn a(&self) { self\n.relays.wake(); } }", "relays belongs to relays"),
+        ("impl Mesh { fn a(&self) { b(Self::seal); } }", "seal belongs to messages"),
+        ("impl Mesh { fn a(&self) { self.tick(); } }", "tick belongs to mesh"),
+        ("fn a(mesh: &Mesh) { mesh.seal(); }", "seal belongs to messages"),
+        ("fn a(all: &Mesh) { Mesh::seal(all); }", "seal belongs to messages"),
     ] {
         one(layers::check, &with(up), at, what);
     }
@@ -415,7 +425,7 @@ fn programs_have_nothing_for_tests_alone() {
         "#[cfg_attr(test, derive(Debug))] struct A;",
         "const A: u8 = if cfg!(test) { 3 } else { 30 };",
     ] {
-        one(product::check, &of(hook), place, "for tests alone");
+        one(product::check, &of(hook), place, "test-only code");
     }
     one(product::check, &of("#[cfg(feature = \"x\")] fn a() {}"), place, "every build");
 }

@@ -49,7 +49,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                     let in_tests = tests.iter().any(|region| region.contains(&offset));
                     if !in_tests && begins {
                         let text =
-                            format!("`{way}` beside the outlet; connect through net::egress");
+                            format!("`{way}` bypasses egress routing; connect through net::egress");
                         report.fault(path, source.line(offset), text);
                     }
                 }

@@ -47,7 +47,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 report.fault(
                     path,
                     index + 1,
-                    format!("`{start}` is one machine's; make it relative"),
+                    format!("`{start}` is a path on one host; make it relative"),
                 );
             }
             let standard = is_lock && line == LOCK_SOURCE;
@@ -55,7 +55,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
                 report.fault(
                     path,
                     index + 1,
-                    format!("names the host {host}; leave it to the tool"),
+                    format!("mentions the host {host}; leave that to the tool's configuration"),
                 );
             }
         }

@@ -58,8 +58,8 @@ const fn column(keyword: Keyword) -> usize {
 /// The whole document.
 pub(super) fn render(trace: &Trace) -> String {
     let mut text = format!(
-        "# Coverage\n\nCode: files with a mark. Tests: \
-         package and test, or vectors in `spec/vectors/`.\n\n{}\n",
+        "# Coverage\n\nCode: files with a `req:` tag. Tests: package and test, or vectors in \
+         `spec/vectors/`.\n\n{}\n",
         Summary::of(trace)
     );
     let documents: BTreeSet<&str> =

@@ -55,7 +55,7 @@ impl Exceptions {
         let file: File = match toml::from_str(text) {
             Ok(file) => file,
             Err(error) => {
-                report.fault(PATH, 0, format!("{}; mend the file", error.message()));
+                report.fault(PATH, 0, format!("{}; fix the file", error.message()));
                 return exceptions;
             }
         };
@@ -66,7 +66,7 @@ impl Exceptions {
                 Ok((id, kind)) => {
                     let exception = Exception { kind, line };
                     if exceptions.entries.insert(id, exception).is_some() {
-                        let text = format!("{} is excepted twice; remove one", row.id);
+                        let text = format!("{} has two exceptions; remove one", row.id);
                         report.fault(PATH, line, text);
                     }
                 }
@@ -91,12 +91,12 @@ impl Row {
         let given = |field: &Option<String>| field.as_ref().is_some_and(|text| !text.is_empty());
         let kind = match self.kind.as_str() {
             "unobservable" if !given(&self.reason) => {
-                return Err(format!("{id} is unobservable without a reason; give it"));
+                return Err(format!("{id} is unobservable without a reason; add one"));
             }
             "unobservable" => Kind::Unobservable,
             "planned" => match &self.area {
                 Some(area) if !area.is_empty() => Kind::Planned { area: area.clone() },
-                _ => return Err(format!("{id} is planned without an area; name it")),
+                _ => return Err(format!("{id} is planned without an area; add one")),
             },
             other => {
                 return Err(format!("{id} is `{other}`; write \"unobservable\" or \"planned\""));

@@ -36,7 +36,11 @@ impl Lock {
                 Some((id, hash)) => {
                     lock.entries.insert(id, (hash, index + 1));
                 }
-                None => report.fault(PATH, index + 1, "not `ID hash`; bless the requirement again"),
+                None => report.fault(
+                    PATH,
+                    index + 1,
+                    "expected `ID hash`; run --bless for the requirement again",
+                ),
             }
         }
         lock
@@ -45,7 +49,7 @@ impl Lock {
     /// Takes over the present sentences of `ids`, or of all.
     pub(super) fn bless(&mut self, spec: &Spec, ids: &[Id], all: bool) -> Outcome<()> {
         if all != ids.is_empty() {
-            return Err("--bless wants ids or --all".to_owned());
+            return Err("--bless needs ids or --all".to_owned());
         }
         for id in ids {
             if !spec.requirements.contains_key(id) {
@@ -81,8 +85,8 @@ impl Lock {
                 }
                 Some((locked, _)) if *locked != hash(&requirement.sentence) => {
                     let text = format!(
-                        "{id} was changed; read its tests again, then \
-                         `cargo xtask trace --bless {id}`"
+                        "{id} was changed; review its tests, then run `cargo xtask trace --bless \
+                         {id}`"
                     );
                     report.fault(&requirement.path, line, text);
                 }
@@ -91,12 +95,15 @@ impl Lock {
         }
         for (path, (line, ids)) in new {
             let ids = ids.join(" ");
-            let text = format!("new: {ids}; read their tests, then `cargo xtask trace --bless …`");
+            let text =
+                format!("new: {ids}; review their tests, then run `cargo xtask trace --bless …`");
             report.fault(path, line, text);
         }
         for (id, (_, line)) in &self.entries {
             if !spec.requirements.contains_key(id) {
-                let text = format!("{id} left the spec; list it there as withdrawn: ~~[{id}]~~");
+                let text = format!(
+                    "{id} was removed from the spec; list it there as withdrawn: ~~[{id}]~~"
+                );
                 report.fault(PATH, *line, text);
             }
         }

@@ -83,7 +83,7 @@ fn read_file(tree: &Tree, path: &str, text: &str, marks: &mut Marks) {
         let function = functions.iter().find(|f| f.is_test && f.item.contains(&at));
         let in_test_code = is_test_path(path) || regions.iter().any(|r| r.contains(&at));
         if function.is_none() && in_test_code {
-            let text = "the mark stands on no test; put it above #[test]".to_owned();
+            let text = "the `req:` tag is not on a test; put it above #[test]".to_owned();
             marks.faults.push((path.to_owned(), line, text));
             continue;
         }

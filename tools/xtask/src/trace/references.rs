@@ -26,7 +26,11 @@ pub(super) fn check(trace: &Trace, tree: &Tree, report: &mut Report) {
             in_cannot = line.starts_with(CANNOT) || in_cannot && line.starts_with('|');
             let row = in_cannot && !line.starts_with(CANNOT) && !line.starts_with("|--");
             if path == THREATS && row && named.is_empty() {
-                report.fault(path, index + 1, "a \"cannot\" without an id; name what holds it");
+                report.fault(
+                    path,
+                    index + 1,
+                    "a \"cannot\" without an id; cite the requirement that enforces it",
+                );
             }
         }
     }
@@ -40,13 +44,15 @@ impl Trace {
             // Other documents may speak of examples.
             None if !spec && !known_area => None,
             None if self.spec.withdrawn.contains_key(id) => None,
-            None => Some(format!("{id} is not in the spec; mend the id")),
+            None => Some(format!("{id} is not in the spec; fix the id")),
             Some(_) if path != THREATS => None,
             Some(r) if !r.keyword.is_must() => {
-                Some(format!("{id} is a {}; a \"cannot\" rests on a MUST", r.keyword))
+                Some(format!("{id} is a {}; a \"cannot\" must cite a MUST", r.keyword))
             }
             Some(_) if self.is_tested(id) || self.exceptions.is_planned(id) => None,
-            Some(_) => Some(format!("{id} has neither test nor plan; name what is held")),
+            Some(_) => {
+                Some(format!("{id} is neither tested nor planned; cite a requirement that is"))
+            }
         }
     }
 }

@@ -31,7 +31,7 @@ impl FromStr for Id {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let bad = || format!("`{text}` is no requirement id; write AREA-NN");
+        let bad = || format!("`{text}` is not a requirement id; write AREA-NN");
         let (area, digits) = text.split_once('-').ok_or_else(bad)?;
         let number: u16 = digits.parse().map_err(|_| bad())?;
         let id = Self { area: area.to_owned(), number };
@@ -119,7 +119,8 @@ impl Spec {
                 report.fault(path, line, text);
             }
             if let Some(word) = keywords(&block.text).first() {
-                let text = format!("{word} without an id; give the sentence one or write it small");
+                let text =
+                    format!("{word} without an id; give the requirement an id or use lower case");
                 report.fault(path, line, text);
             }
         }
@@ -143,14 +144,17 @@ impl Spec {
                     format!("{id} has no keyword; write MUST, MUST NOT, SHOULD, SHOULD NOT or MAY")
                 }
                 1 => format!("{id} says {}; write MUST, SHOULD or MAY", words[0]),
-                _ => format!("{id} says {}; one keyword per id, split it", words.join(" and ")),
+                _ => format!(
+                    "{id} says {}; use one keyword per id and split the requirement",
+                    words.join(" and ")
+                ),
             };
             report.fault(path, line, text);
             // It stays known, so that its marks are not called unknown besides.
             Keyword::Must
         };
         if self.requirements.contains_key(&id) || self.withdrawn.contains_key(&id) {
-            report.fault(path, line, format!("{id} is used already; take the next free number"));
+            report.fault(path, line, format!("{id} is already used; take the next free number"));
             return;
         }
         let sentence = sentence.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -160,7 +164,7 @@ impl Spec {
 
     fn add_withdrawn(&mut self, id: Id, path: &str, line: usize, report: &mut Report) {
         if self.requirements.contains_key(&id) {
-            report.fault(path, line, format!("{id} is in use and withdrawn; decide"));
+            report.fault(path, line, format!("{id} is both in use and withdrawn; choose one"));
         }
         self.withdrawn.insert(id, (path.to_owned(), line));
     }

@@ -111,19 +111,24 @@ fn each_break_of_the_trace_is_found() {
     for (path, from, to, fault) in [
         (code, "// req: ENV-01, ENV-03", "//", "spec/envelope.md:5: ENV-01 has no test"),
         (vectors, "ENV-02", "ENV-01", "spec/envelope.md:8: ENV-02 has no test"),
-        (code, "#[test]", "", "envelope.rs:9: the mark stands on no test"),
+        (code, "#[test]", "", "envelope.rs:9: the `req:` tag is not on a test"),
         (code, "ENV-03", "ENV-77", "envelope.rs:9: ENV-77 is not in the spec"),
         (code, "ENV-03", "ENV-04", "envelope.rs:9: ENV-04 is withdrawn"),
-        (code, "ENV-03", "ENV-3", "envelope.rs:9: `ENV-3` is no requirement id"),
+        (code, "ENV-03", "ENV-3", "envelope.rs:9: `ENV-3` is not a requirement id"),
         (vectors, "ENV-02\"]", "ENV-02\", \"ENV-88\"]", "ENV-88 is not in the spec"),
-        (vectors, "[\"ENV-02\"]", "[]", "vector a shows no requirement"),
-        ("crates/model/tests/vectors.rs", "\"envelope.json\"", "x", "no test in crates/ names"),
+        (vectors, "[\"ENV-02\"]", "[]", "vector a covers no requirement"),
+        ("crates/model/tests/vectors.rs", "\"envelope.json\"", "x", "no test refers to"),
         (spec, "MUST refuse", "will refuse", "envelope.md:5: ENV-01 has no keyword"),
         (spec, "MUST refuse", "SHALL refuse", "envelope.md:5: ENV-01 says SHALL"),
         (spec, "SHOULD say why", "SHOULD say why and MUST go", "ENV-03 says SHOULD and MUST"),
-        (spec, "[ENV-03]", "[ENV-01]", "envelope.md:10: ENV-01 is used already"),
-        (spec, "[ENV-03]", "[ENV-003]", "envelope.md:10: `ENV-003` is no requirement id"),
-        (spec, "~~[ENV-04]~~", "~~[ENV-03]~~", "envelope.md:11: ENV-03 is in use and withdrawn"),
+        (spec, "[ENV-03]", "[ENV-01]", "envelope.md:10: ENV-01 is already used"),
+        (spec, "[ENV-03]", "[ENV-003]", "envelope.md:10: `ENV-003` is not a requirement id"),
+        (
+            spec,
+            "~~[ENV-04]~~",
+            "~~[ENV-03]~~",
+            "envelope.md:11: ENV-03 is both in use and withdrawn",
+        ),
         (spec, "A node looks", "A node MUST look", "envelope.md:3: MUST without an id"),
         (spec, "A node looks", "See **[ENV-09]** it", "envelope.md:3: an id inside a paragraph"),
         (spec, "refuse an envelope", "drop an envelope", "envelope.md:5: ENV-01 was changed"),
@@ -132,9 +137,9 @@ fn each_break_of_the_trace_is_found() {
             spec,
             "- **[ENV-03]** A node SHOULD say why.\n",
             "",
-            "requirements.lock:5: ENV-03 left the spec",
+            "requirements.lock:5: ENV-03 was removed from the spec",
         ),
-        ("spec/new.md", "", "**[NEW-01]** It MAY sing.", "spec/new.md:1: new: NEW-01; read"),
+        ("spec/new.md", "", "**[NEW-01]** It MAY sing.", "spec/new.md:1: new: NEW-01; review"),
     ] {
         let found = faults(&tree_with(path, from, to));
         assert!(found.iter().any(|line| line.contains(fault)), "{fault} in {found:#?}");
@@ -164,8 +169,8 @@ fn exceptions_are_held_to_their_reasons() {
         (row("kind = \"planned\""), "exceptions.toml:2: ENV-02 is planned without an area"),
         (row("kind = \"unobservable\""), "ENV-02 is unobservable without a reason"),
         (row("kind = \"later\""), "ENV-02 is `later`"),
-        (row("kind = \"planned\"\nwhy = \"x\""), "mend the file"),
-        (twice, "ENV-02 is excepted twice"),
+        (row("kind = \"planned\"\nwhy = \"x\""), "fix the file"),
+        (twice, "ENV-02 has two exceptions"),
         (
             row("kind = \"unobservable\"\nreason = \"inside\""),
             "1 of 2 MUSTs are unobservable, more than 5 %",
@@ -185,7 +190,7 @@ fn exceptions_are_held_to_their_reasons() {
     let should = "**[ABC-01]** A node SHOULD sing.";
     let exception = "[[exception]]\nid = \"ABC-01\"\nkind = \"planned\"\narea = \"x\"";
     let found = faults(&Tree::of(&[("spec/a.md", should), (exceptions::PATH, exception)]));
-    assert!(found.iter().any(|line| line.contains("ABC-01 is no MUST")), "{found:#?}");
+    assert!(found.iter().any(|line| line.contains("ABC-01 is not a MUST")), "{found:#?}");
 }
 
 #[test]
@@ -208,7 +213,7 @@ fn documents_name_only_what_is_held() {
     // Without its vector ENV-02 is held by nothing.
     let files = [("spec/envelope.md", SPEC), (threats, &row("ENV-02"))];
     let found = faults(&Tree::of(&files));
-    assert!(found.iter().any(|l| l.contains("ENV-02 has neither test nor plan")), "{found:#?}");
+    assert!(found.iter().any(|l| l.contains("ENV-02 is neither tested nor planned")), "{found:#?}");
 }
 
 #[test]

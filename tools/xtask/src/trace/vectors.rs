@@ -43,17 +43,17 @@ pub(super) fn collect(tree: &Tree) -> Vectors {
         let file: File = match serde_json::from_str(text) {
             Ok(file) => file,
             Err(error) => {
-                fault(format!("{error}; write it with UPDATE_VECTORS=1"));
+                fault(format!("{error}; regenerate it with UPDATE_VECTORS=1"));
                 continue;
             }
         };
         let mut entry = VectorFile { runners: runners(tree, path), ..VectorFile::default() };
         if entry.runners.is_empty() {
-            fault("no test in crates/ names this file; run it in one or remove it".to_owned());
+            fault("no test refers to this file; run it in one or remove it".to_owned());
         }
         for row in file.vectors {
             if row.req.is_empty() {
-                fault(format!("vector {} shows no requirement; name one in `req`", row.id));
+                fault(format!("vector {} covers no requirement; name one in `req`", row.id));
             }
             let ids = row.req.iter().filter_map(|id| match id.parse() {
                 Ok(id) => Some(id),

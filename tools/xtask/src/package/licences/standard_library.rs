@@ -18,8 +18,9 @@ pub(super) fn read() -> Outcome<Library> {
         let path = folder.join(name);
         fs::read_to_string(&path).map_err(|error| at(&path, &error))
     };
-    let mut texts = notices(&read("COPYRIGHT-library.html")?)
-        .ok_or_else(|| at(&folder, &"the notices of Rust's library have another form"))?;
+    let mut texts = notices(&read("COPYRIGHT-library.html")?).ok_or_else(|| {
+        at(&folder, &"unexpected format of the Rust standard library's licence notices")
+    })?;
     // Of the tables of letters in it.
     texts.push(read("licenses/Unicode-3.0.txt")?.trim_matches('\n').to_owned());
     Ok(Library {

@@ -38,7 +38,7 @@ pub(super) fn library(manifest: &Value) -> Outcome<Library> {
         files.iter().any(|(path, text)| counts(path) && licence.is_in(text))
     };
     let choice = expression::choose(licence, is_there)
-        .ok_or_else(|| format!("{name}: no text is there for its licence, {licence:?}"))?;
+        .ok_or_else(|| format!("{name}: no text found for its licence, {licence:?}"))?;
     let missing = choice.taken.iter().filter(|licence| !is_there(licence));
     let missing: Vec<_> = missing.filter_map(Licence::standard).collect();
     files.retain(|(path, _)| path.contains('/') || !choice.leaves(path));
@@ -84,7 +84,7 @@ fn makers(manifest: &Value, folder: &Path, paths: &[String]) -> Outcome<String> 
         // Its history names them.
         let name = manifest["name"].as_str().unwrap_or_default();
         let source = manifest["repository"].as_str();
-        let source = source.ok_or_else(|| format!("{name}: nothing says who made it"))?;
+        let source = source.ok_or_else(|| format!("{name}: no copyright holder found"))?;
         lines.insert(format!("Copyright the authors of {name}, {source}\n"));
     }
     Ok(lines.into_iter().collect())

@@ -32,7 +32,7 @@ impl Tree {
         let mut metadata: Value =
             serde_json::from_str(&metadata).map_err(|error| format!("cargo metadata: {error}"))?;
         let Value::Array(packages) = metadata["packages"].take() else {
-            return Err("cargo metadata names no packages".to_owned());
+            return Err("cargo metadata lists no packages".to_owned());
         };
         let manifests = packages.into_iter().map(|package| {
             let text = |field: &str| package[field].as_str().unwrap_or_default();

@@ -16,22 +16,22 @@ use super::{Bridge, Host, Port, Traffic, holders};
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Hosts on the bridge, a node on each
+    /// Number of hosts on the bridge, with one node each
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u8).range(3..=200))]
     nodes: u8,
-    /// Messages between linked people
+    /// Number of messages between linked nodes
     #[arg(long, default_value_t = 1000)]
     messages: usize,
-    /// Over how many seconds they are spread; as long idle traffic is measured
+    /// Seconds over which the messages are spread; idle traffic is measured for as long
     #[arg(long, default_value_t = 30)]
     seconds: u64,
-    /// Bytes of text in a message
+    /// Bytes of text per message
     #[arg(long, default_value_t = 40)]
     text: usize,
-    /// Messages for somebody who is away
+    /// Number of messages for an offline recipient
     #[arg(long, default_value_t = 45)]
     away: usize,
-    /// Chooses who writes to whom
+    /// Seed for choosing senders and recipients
     #[arg(long, default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
@@ -99,7 +99,10 @@ impl People {
             .zip(&profiles)
             .map(|(host, profile)| program.run_under(profile, &host.wrapper()))
             .collect::<Result<Vec<_>, _>>()?;
-        println!("{count} nodes run on {count} hosts, {:.1} s", started.elapsed().as_secs_f64());
+        println!(
+            "{count} nodes running on {count} hosts, {:.1} s",
+            started.elapsed().as_secs_f64()
+        );
         Ok(Self { nodes, profiles, ports, _hosts: hosts, _bridge: bridge })
     }
 
@@ -108,11 +111,11 @@ impl People {
         let started = Instant::now();
         let others = self.nodes.len() - 1;
         for node in &mut self.nodes {
-            node.ask_until("links with everybody", &json!({"do": "nearby"}), |answer| {
+            node.ask_until("links to all peers", &json!({"do": "nearby"}), |answer| {
                 answer["people"].as_array().filter(|people| people.len() == others).map(|_| ())
             })?;
         }
-        println!("all are linked with all, {:.1} s", started.elapsed().as_secs_f64());
+        println!("all nodes are linked to each other, {:.1} s", started.elapsed().as_secs_f64());
         let cards: Vec<Value> = self.nodes.iter_mut().map(own_card).collect::<Result<_, _>>()?;
         for (of, card) in cards.iter().enumerate() {
             for (to, node) in self.nodes.iter_mut().enumerate() {
@@ -122,11 +125,11 @@ impl People {
             }
         }
         for node in &mut self.nodes {
-            node.ask_until("everybody as a contact", &json!({"do": "status"}), |status| {
+            node.ask_until("all peers to be contacts", &json!({"do": "status"}), |status| {
                 (status["contacts_linked"] == others).then_some(())
             })?;
         }
-        println!("all are contacts of all, {:.1} s", started.elapsed().as_secs_f64());
+        println!("all nodes are contacts of each other, {:.1} s", started.elapsed().as_secs_f64());
         Ok(())
     }
 
@@ -156,12 +159,13 @@ impl People {
         let bytes = (all - idle_bytes * share) / count;
         let packets = (packets - idle_packets * share) / count;
         println!(
-            "{} messages delivered in {:.1} s: {all:.0} bytes in all; idle {:.0} bytes in as long",
+            "{} messages delivered in {:.1} s: {all:.0} bytes in total; {:.0} bytes when idle \
+             for the same time",
             options.messages,
             took.as_secs_f64(),
             idle_bytes * share
         );
-        println!("a message: {bytes:.0} bytes on the wire, {packets:.1} packets");
+        println!("per message: {bytes:.0} bytes on the wire, {packets:.1} packets");
         let (message, receipt) = (envelope(text_body(options.text))?, envelope(RECEIPT_BODY)?);
         let both = f64::from(message + receipt);
         let ratio = bytes / both;
@@ -174,7 +178,7 @@ impl People {
         );
         let verdict = if ratio <= RATIO_MAX { "within" } else { "OVER" };
         println!("wire bytes / (message + receipt): {ratio:.2}   limit {RATIO_MAX}   {verdict}");
-        println!("{:<33} {:.2}   with all idle traffic", "", all / count / both);
+        println!("{:<33} {:.2}   including idle traffic", "", all / count / both);
         Ok(ratio <= RATIO_MAX)
     }
 

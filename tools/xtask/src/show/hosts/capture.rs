@@ -44,7 +44,10 @@ impl<'a> Capture<'a> {
         while !said.contains("listening on") {
             let read = stderr.read_line(&mut said).map_err(|error| format!("tcpdump: {error}"))?;
             if read == 0 {
-                return Err(format!("no capture (Debian: apt install tcpdump): {}", said.trim()));
+                return Err(format!(
+                    "cannot capture packets (Debian: apt install tcpdump): {}",
+                    said.trim()
+                ));
             }
         }
         let (sender, lines) = mpsc::channel();
@@ -67,7 +70,7 @@ impl<'a> Capture<'a> {
         let mut left = Left::default();
         loop {
             let line = self.lines.recv_timeout(PATIENCE);
-            let line = line.map_err(|_| "the capture does not see what is sent".to_owned())?;
+            let line = line.map_err(|_| "the capture misses sent packets".to_owned())?;
             if line.contains(MARK) {
                 return Ok(left);
             }

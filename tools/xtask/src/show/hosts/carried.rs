@@ -16,7 +16,7 @@ use super::{Bridge, Host, carried, unchanged};
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Through {
-    /// A common contact's node
+    /// A mutual contact's node
     Node,
     /// A relay
     Relay,
@@ -24,10 +24,10 @@ enum Through {
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// What runs on the host in the middle
+    /// What runs on the middle host
     #[arg(long, value_enum, default_value = "node")]
     through: Through,
-    /// Messages
+    /// Number of messages
     #[arg(long, default_value_t = 3)]
     messages: usize,
     #[command(flatten)]
@@ -86,7 +86,8 @@ impl<'a> Stage<'a> {
         bob.join(&bridges[1], 2)?;
         let stage = Self { program, folder, bridges, alice, middle, bob, started: Instant::now() };
         stage.say(
-            "alice's host and the one in the middle are on bridge 1, it and bob's on bridge 2",
+            "bridge 1 joins alice's host and the middle host; bridge 2 joins the middle host and \
+             bob's",
         );
         stage.check_no_way()?;
         Ok(stage)
@@ -100,8 +101,8 @@ impl<'a> Stage<'a> {
         ];
         for (who, host, to) in pairs {
             match host.way_to(&to) {
-                Ok(way) => return Err(format!("{who}'s host has a way to {to}: {way}")),
-                Err(why) => self.say(&format!("{who}'s host, the way to {to}: {why}")),
+                Ok(way) => return Err(format!("{who}'s host has a route to {to}: {way}")),
+                Err(why) => self.say(&format!("{who}'s host, route to {to}: {why}")),
             }
         }
         Ok(())
@@ -139,12 +140,12 @@ impl<'a> Stage<'a> {
         self.exchange_cards(("alice", &alice), ("bob", &bob))?;
         self.exchange_cards(("alice", &alice), ("carol", &carol))?;
         self.exchange_cards(("bob", &bob), ("carol", &carol))?;
-        self.say("they have each other's cards, as files; no node has run yet");
+        self.say("alice and bob have exchanged card files; no node has run yet");
 
         let mut c = self.run(&carol, &self.middle)?;
         let mut a = self.run(&alice, &self.alice)?;
         up(&mut a, &carol)?;
-        self.say("alice and carol, in the middle, are linked");
+        self.say("alice is linked to carol, on the middle host");
         let mut sent = self.write(&mut a, messages)?;
         for message in &sent {
             a.wait_for("carol to have a message", in_state(message, &["handed"]))?;
@@ -153,7 +154,7 @@ impl<'a> Stage<'a> {
         self.say(&format!("alice has evidence that carol has them; carol carries {held}"));
         let mut seen = a.drain();
         a.stop()?;
-        c.wait_for("alice to be gone", |line| is_down(line, &alice))?;
+        c.wait_for("alice to disconnect", |line| is_down(line, &alice))?;
         self.say("alice's node has stopped");
 
         let mut b = self.run(&bob, &self.bob)?;
@@ -165,11 +166,11 @@ impl<'a> Stage<'a> {
         self.say(&format!("carol carries {left}: bob's receipts"));
         seen.extend(b.drain());
         b.stop()?;
-        c.wait_for("bob to be gone", |line| is_down(line, &bob))?;
+        c.wait_for("bob to disconnect", |line| is_down(line, &bob))?;
         self.say("bob's node has stopped");
 
         let mut a = self.run(&alice, &self.alice)?;
-        self.say("alice's node starts again");
+        self.say("alice's node restarts");
         self.delivered(&mut a, &sent)?;
         seen.extend(a.drain());
         a.stop()?;
@@ -191,9 +192,11 @@ impl<'a> Stage<'a> {
             registered(&mut node, RELAY_IP)?;
             node.stop()?;
         }
-        self.say("alice and bob have each been online once, alone, and registered at the relay");
+        self.say(
+            "alice and bob have each been online once, separately, and registered at the relay",
+        );
         self.exchange_cards(("alice", &alice), ("bob", &bob))?;
-        self.say("they have each other's cards, as files");
+        self.say("alice and bob have exchanged card files");
 
         let before = relay.counter("envelopes_stored_total")?;
         let mut a = self.run(&alice, &self.alice)?;
@@ -220,12 +223,12 @@ impl<'a> Stage<'a> {
         self.say("bob's node has stopped");
 
         let mut a = self.run(&alice, &self.alice)?;
-        self.say("alice's node starts again");
+        self.say("alice's node restarts");
         self.delivered(&mut a, &sent)?;
         seen.extend(a.drain());
         a.stop()?;
         if seen.iter().any(|line| line["event"] == "peer_up") {
-            return Err("somebody was linked".to_owned());
+            return Err("unexpected link between nodes".to_owned());
         }
         self.once(&bob, sent)
     }
@@ -241,7 +244,7 @@ impl<'a> Stage<'a> {
         let dir = self.folder.join("relay");
         let mut relay = Relay::init(program, &dir, &listen, self.middle.wrapper())?;
         relay.start()?;
-        self.say(&format!("a relay listens on {listen}, on the host in the middle"));
+        self.say(&format!("a relay listens on {listen}, on the middle host"));
         Ok(relay)
     }
 
@@ -252,7 +255,7 @@ impl<'a> Stage<'a> {
             let queued = a.request(json!({"do": "send", "to": "bob", "text": text}))?;
             sent.push(Message { text, id: queued["message_id"].clone(), shown: 0 });
         }
-        self.say(&format!("alice has written {messages} messages"));
+        self.say(&format!("alice has sent {messages} messages"));
         Ok(sent)
     }
 
@@ -269,7 +272,7 @@ impl<'a> Stage<'a> {
         for message in sent {
             wait_delivered(a, &message.id)?;
         }
-        self.say("all are delivered, says bob's own receipt; the evidence:");
+        self.say("bob's receipts confirm that all are delivered; the evidence:");
         for message in sent {
             let answer = a.request(json!({"do": "message", "message_id": message.id}))?;
             let kinds = answer["message"]["evidence"].as_array().map_or_else(String::new, |all| {
@@ -287,7 +290,7 @@ impl<'a> Stage<'a> {
         for message in &mut sent {
             let kept = answer.iter().filter(|line| line["text"] == *message.text).count();
             if message.shown != 1 || kept != 1 {
-                println!("{}: shown {} times, kept {kept} times", message.text, message.shown);
+                println!("{}: shown {} times, stored {kept} times", message.text, message.shown);
                 holds = false;
             }
         }

@@ -33,12 +33,12 @@ pub(super) fn show(
     random: &mut Random,
 ) -> Result<bool, Problem> {
     let (Some(node), Some(away)) = (people.nodes.pop(), people.profiles.pop()) else {
-        return Err("nobody is there".to_owned());
+        return Err("there are no nodes".to_owned());
     };
     let to = name(people.nodes.len());
     node.stop()?;
     for node in &mut people.nodes {
-        node.wait_for("somebody to be away", |line| {
+        node.wait_for("the recipient to go offline", |line| {
             line["event"] == "peer_down" && line["identity"] == away.identity
         })?;
     }
@@ -57,7 +57,9 @@ pub(super) fn show(
         let mut holders = vec![1; batch]; // the origin
         for (before, after) in before.iter().zip(&after) {
             for bucket in after.since(*before)?.buckets()? {
-                *holders.get_mut(bucket).ok_or("a node carries what nobody wrote")? += 1;
+                *holders
+                    .get_mut(bucket)
+                    .ok_or("a node carries an envelope that was never sent")? += 1;
             }
         }
         for found in holders {
@@ -66,7 +68,7 @@ pub(super) fn show(
         written += batch;
     }
     println!(
-        "{count} messages for somebody who is away; devices that hold one, its origin included:"
+        "{count} messages for an offline recipient; devices holding each, including its origin:"
     );
     for (holders, messages) in &histogram {
         println!("{holders:>3}  {messages:>5}  {}", "#".repeat(*messages));
@@ -76,7 +78,7 @@ pub(super) fn show(
     let verdict = if most <= HOLDERS_MAX { "within" } else { "OVER" };
     println!("at most {most}   limit {HOLDERS_MAX}   {verdict}");
     if !spread {
-        println!("nobody carries anything");
+        println!("no node carries anything");
     }
     Ok(most <= HOLDERS_MAX && spread)
 }
@@ -95,7 +97,7 @@ fn look(nodes: &mut [Child]) -> Result<Vec<Carried>, Problem> {
             let status = node.request(json!({"do": "status"}))?;
             let figure = |name: &str| {
                 let figure = status["carried"][name].as_u64();
-                figure.ok_or_else(|| "`status` does not say what is carried".to_owned())
+                figure.ok_or_else(|| "`status` does not report carried envelopes".to_owned())
             };
             Ok(Carried { envelopes: figure("envelopes")?, bytes: figure("bytes")? })
         })
@@ -109,7 +111,7 @@ impl Carried {
         envelopes
             .zip(bytes)
             .map(|(envelopes, bytes)| Self { envelopes, bytes })
-            .ok_or_else(|| "a node forgot what it carried".to_owned())
+            .ok_or_else(|| "a node lost envelopes that it carried".to_owned())
     }
 
     /// The buckets of these envelopes, if there is one of each at most.
@@ -117,7 +119,7 @@ impl Carried {
         let smallest = u64::from(envelope(1)?);
         let least = (smallest - 256) * self.envelopes;
         let units = self.bytes.checked_sub(least).map(|bytes| bytes / 256);
-        let units = units.ok_or("what a node carries is smaller than it can be")?;
+        let units = units.ok_or("a carried envelope is below the minimum size")?;
         let found: Vec<usize> = (0..TEXTS.len()).filter(|bit| units >> bit & 1 == 1).collect();
         let fits = found.len() as u64 == self.envelopes && units >> TEXTS.len() == 0;
         if fits { Ok(found) } else { Err(format!("{self:?} are not one of each bucket")) }

@@ -44,11 +44,11 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let watch = Watch { stage: &stage, alone: &alone };
     let cases: [(&str, Case<'_>); 6] = [
         ("Safety on, Tor works", Watch::healthy),
-        ("Tor is killed, again and again", Watch::killed),
+        ("Tor is killed repeatedly", Watch::killed),
         ("Tor hangs", Watch::hung),
-        ("no Tor, and something else on its port", Watch::wrong_listener),
+        ("no Tor, and another service on its port", Watch::wrong_listener),
         ("an interface comes up late", Watch::late_interface),
-        ("switched on while links are up", Watch::switched_on),
+        ("Safety switched on while links are up", Watch::switched_on),
     ];
     for (what, case) in cases {
         let left = case(&watch)?;
@@ -69,7 +69,7 @@ impl Watch<'_> {
         let Left { to_tor, refusals, elsewhere } = left;
         let count = elsewhere.len();
         self.stage.say(&format!(
-            "{what}: {to_tor} packets to Tor, {refusals} refusals by the system, {count} elsewhere"
+            "{what}: {to_tor} packets to Tor, {refusals} rejections by the OS, {count} elsewhere"
         ));
         for line in elsewhere.iter().take(10) {
             println!("            {line}");
@@ -96,7 +96,7 @@ impl Watch<'_> {
         let count = capture.left()?.elsewhere.len();
         self.stage.say(&format!("Safety off, for comparison: {count} packets"));
         if count == 0 {
-            return Err("the capture sees nothing of a node that speaks".to_owned());
+            return Err("the capture shows no packets from an active node".to_owned());
         }
         Ok(())
     }
@@ -144,7 +144,7 @@ impl Watch<'_> {
         let mut node = self.stage.run(&profile, self.host())?;
         let safety = wait_for_tor(&mut node, |state| state == "missing")?;
         if safety["tor"]["missing"] != "not_tor" {
-            return Err(format!("what answers is not named: {}", safety["tor"]));
+            return Err(format!("the service on Tor's port is not identified: {}", safety["tor"]));
         }
         std::thread::sleep(WATCHED);
         node.stop()?;
@@ -185,7 +185,7 @@ impl Watch<'_> {
         std::thread::sleep(WATCHED);
         let mut left = capture.left()?;
         let before = left.forget_before(is_on);
-        self.stage.say(&format!("{before} packets left before Safety was shown as on"));
+        self.stage.say(&format!("{before} packets were sent before Safety was shown as on"));
         node.stop()?;
         theirs.stop()?;
         some_to_tor(left)
@@ -195,7 +195,7 @@ impl Watch<'_> {
 /// Where Tor works and nothing goes there, nothing was tried.
 fn some_to_tor(left: Left) -> Result<Left, Problem> {
     if left.to_tor == 0 {
-        return Err("nothing was sent to Tor: this shows nothing".to_owned());
+        return Err("nothing was sent to Tor, so the run is inconclusive".to_owned());
     }
     Ok(left)
 }

@@ -18,16 +18,16 @@ use super::tor::{Alone, Stage, tor_works};
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Runs that a median is of
+    /// Number of runs to take the median of
     #[arg(long, default_value_t = 5)]
     runs: usize,
-    /// Messages after the first
+    /// Number of messages after the first
     #[arg(long, default_value_t = 100)]
     messages: usize,
-    /// Messages at once
+    /// Number of messages in a burst
     #[arg(long, default_value_t = 1_000)]
     burst: usize,
-    /// Only two people who link over their onion services
+    /// Measure only two nodes that link through their onion services
     #[arg(long)]
     without_relay: bool,
     #[command(flatten)]
@@ -74,7 +74,7 @@ fn through_relay(
     let mut relay = Relay::init_onion(program, &folder, relays.host.wrapper())?;
     stage.join_tor(&folder)?;
     relay.start()?;
-    stage.say("a relay has an onion service and listens nowhere else");
+    stage.say("the relay listens only on its onion service");
     let settings = format!("[server]\nsafety_mode = true\n{}", relay.settings());
 
     let mut ready = Vec::new();
@@ -85,7 +85,7 @@ fn through_relay(
         ready.push(node.started.elapsed());
         node.stop()?;
     }
-    median("start with Safety on to the relay", &ready);
+    median("startup with Safety on, to relay connection", &ready);
 
     let alice = stage.profile("alice", &settings)?;
     let bob = stage.profile("bob", &settings)?;
@@ -120,10 +120,10 @@ fn through_relay(
         back[3].push(heard_of(&mut a, &mut b, killed)?);
     }
     for (what, samples) in [
-        "the recipient's node killed, to a message",
-        "the recipient's Tor killed, to a message",
-        "the relay killed, to a message",
-        "the relay's Tor killed, to a message",
+        "recipient's node killed, to next message",
+        "recipient's Tor killed, to next message",
+        "relay killed, to next message",
+        "relay's Tor killed, to next message",
     ]
     .iter()
     .zip(&back)
@@ -140,7 +140,7 @@ fn without_relay(
     [alices, bobs, _]: &[Alone; 3],
     options: &Options,
 ) -> Result<(), Problem> {
-    stage.say("no relay from here on: the two link over their onion services");
+    stage.say("no relay from here on: the two nodes link through their onion services");
     let settings = "[server]\nsafety_mode = true\n";
     let alice = stage.profile("alice-alone", settings)?;
     let bob = stage.profile("bob-alone", settings)?;
@@ -152,7 +152,7 @@ fn without_relay(
     }
     let since = Instant::now();
     meet(&mut a, &mut b)?;
-    stage.say(&format!("linked and talked to after {}", ms(since.elapsed())));
+    stage.say(&format!("linked and exchanged messages after {}", ms(since.elapsed())));
     figures(&mut a, &mut b, options.messages)?;
     a.stop()?;
     b.stop()
@@ -162,7 +162,7 @@ fn without_relay(
 fn meet(a: &mut Child, b: &mut Child) -> Result<(), Problem> {
     acquaint((a, "other"), (b, "other"))?;
     println!("{:<44} {:>12}", "first message", ms(say(a, b, "hello")?));
-    println!("{:<44} {:>12}", "first answer", ms(say(b, a, "hello")?));
+    println!("{:<44} {:>12}", "first reply", ms(say(b, a, "hello")?));
     Ok(())
 }
 
@@ -202,15 +202,15 @@ fn burst(a: &mut Child, b: &mut Child, count: usize) -> Result<(), Problem> {
         let line = b.wait_within(PATIENCE, "all messages", |line| line["event"] == "received")?;
         let text = line["message"]["text"].as_str().unwrap_or_default();
         if let Some(number) = text.strip_prefix("burst ").and_then(|n| n.parse::<usize>().ok()) {
-            *came.get_mut(number).ok_or("a message that nobody wrote")? += 1;
+            *came.get_mut(number).ok_or("received a message that was never sent")? += 1;
         }
     }
     if came.iter().any(|&times| times > 1) {
-        return Err("a message came twice".to_owned());
+        return Err("received a message twice".to_owned());
     }
-    println!("{:<44} {:>12}", format!("{count} at once, to the last"), ms(since.elapsed()));
+    println!("{:<44} {:>12}", format!("burst of {count}, to the last"), ms(since.elapsed()));
     for id in asked {
-        a.wait_for("an answer", |line| line["id"] == id)?;
+        a.wait_for("a reply", |line| line["id"] == id)?;
     }
     a.drain();
     Ok(())

@@ -62,7 +62,7 @@ impl<'a> Stage<'a> {
         )?;
         let torrc = tornet.join("join.inc");
         let stage = Self { program, folder, torrc, started, bridges: 0 };
-        stage.say("a private Tor network is up; nothing else is reached from any host");
+        stage.say("a private Tor network is up; no host can reach anything else");
         Ok(stage)
     }
 

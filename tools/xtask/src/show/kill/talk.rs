@@ -371,7 +371,7 @@ fn free_port() -> Result<u16, Problem> {
     loop {
         let port = NEXT.fetch_add(1, Ordering::Relaxed);
         if port >= 32_000 {
-            return Err("no port is free".to_owned());
+            return Err("no free port".to_owned());
         }
         if TcpListener::bind(("0.0.0.0", port)).is_ok() {
             return Ok(port);
@@ -405,7 +405,7 @@ impl Victim {
 impl Step {
     pub(super) const fn words(self) -> &'static str {
         match self {
-            Self::Asked => "asked for, not answered",
+            Self::Asked => "requested, not answered",
             Self::Queued => "queued, not handed over",
             Self::Handed => "handed over, not confirmed",
             Self::AtRelay => "at the relay, not confirmed",
