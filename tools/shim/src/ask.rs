@@ -67,7 +67,7 @@ impl TryFrom<String> for Hex32 {
         let bytes = data_encoding::HEXLOWER.decode(text.as_bytes());
         let bytes = bytes.map(zeroize::Zeroizing::new).ok();
         let array = bytes.and_then(|bytes| bytes.as_slice().try_into().ok());
-        array.map(Self).ok_or_else(|| "a seed has 64 hexadecimal digits".to_owned())
+        array.map(Self).ok_or_else(|| "a seed must have 64 hexadecimal digits".to_owned())
     }
 }
 
@@ -101,7 +101,7 @@ pub(crate) fn read(line: &[u8]) -> Result<(u64, Ask), (Value, Refusal)> {
     let mut fields: Map<String, Value> = serde_json::from_slice(line)
         .map_err(|error| refused(Value::Null, format!("not a JSON object ({error})")))?;
     let id = fields.remove("id").and_then(|id| id.as_u64());
-    let id = id.ok_or_else(|| refused(Value::Null, "`id` is no whole number".to_owned()))?;
+    let id = id.ok_or_else(|| refused(Value::Null, "`id` is not an integer".to_owned()))?;
     let ask = serde_json::from_value(Value::Object(fields));
     Ok((id, ask.map_err(|error| refused(json!(id), error.to_string()))?))
 }

@@ -58,7 +58,7 @@ async fn converse(client: UnixStream, target: &mut impl Target) -> std::io::Resu
             return Ok(());
         }
         if line.last() != Some(&b'\n') {
-            let refused = Err(Refusal::Refused("the line has no end".to_owned()));
+            let refused = Err(Refusal::Refused("the line is not terminated".to_owned()));
             return write.write_all(&ask::line(&Value::Null, &refused)).await;
         }
         let answered = match ask::read(&line) {

@@ -77,7 +77,7 @@ impl Places {
                 let card = fs::read_to_string(&path)?;
                 // The identity stands behind the format and the kind.
                 let bytes = BASE64.decode(card.trim().as_bytes())?;
-                let who = HEXLOWER.encode(bytes.get(2..34).ok_or("that is no card")?);
+                let who = HEXLOWER.encode(bytes.get(2..34).ok_or("not a valid card")?);
                 let is_blocked = blocked.lines().any(|line| line == who);
                 cards.push((!is_blocked, who, card));
             }
@@ -202,7 +202,9 @@ impl Person {
     /// Another person from now on, with nothing of the one before.
     async fn become_another(&mut self, seeds: &[Hex32; 4]) -> Answer {
         if !self.fresh {
-            return Err(Refusal::Refused("it is somebody already, who has done something".into()));
+            return Err(Refusal::Refused(
+                "the node already has an identity that has been used".into(),
+            ));
         }
         let failed = |error: Failure| Refusal::Refused(error.to_string());
         let [identity, intro, contact, sealing] = seeds.each_ref().map(|seed| seed.0);

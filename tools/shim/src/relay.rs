@@ -66,7 +66,7 @@ impl Target for Served {
             Ask::ClockSet { unix_ms } => {
                 let clock = self.relay.clock().now().wall.0;
                 let by = i64::try_from(i128::from(unix_ms) - i128::from(clock));
-                let by = by.map_err(|_| Refusal::Refused("no such time".to_owned()))?;
+                let by = by.map_err(|_| Refusal::Refused("invalid time".to_owned()))?;
                 self.shifted(|shift| shift.wall = shift.wall.saturating_add(by)).await
             }
             Ask::ClockAdvance { ms } => {

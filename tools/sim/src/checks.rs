@@ -67,7 +67,7 @@ pub(crate) fn spread_holds(
         let held = store.envelope(&envelope.id()).map_err(|e| works(&e))?;
         let ttl = held.map_or(0, |held| held.ttl);
         if ttl == 0 || msg.ttl != ttl - 1 {
-            let seen = format!("spread with ttl {}, and kept with {ttl}", msg.ttl);
+            let seen = format!("spread with ttl {}, but stored with {ttl}", msg.ttl);
             return Err(Broken::new(Invariant::NoSpreadAtZero, seen));
         }
     }
@@ -96,12 +96,12 @@ fn frame_holds(frame: &Frame, store: &Store) -> Holds {
         Frame::Ack(ack) if ack.result == AckResult::Stored => {
             let seen = store.seen(&ack.id).map_err(|e| works(&e))?;
             let held = store.envelope(&ack.id).map_err(|e| works(&e))?.is_some();
-            that(seen || held, "acknowledged and not stored")
+            that(seen || held, "acknowledged but not stored")
         }
         Frame::Msg(msg) => {
             let id = Envelope::id_of(msg.envelope.as_slice());
             let held = store.envelope(&id).map_err(|e| works(&e))?.is_some();
-            that(held, "handed over and not held")
+            that(held, "handed over but not held")
         }
         Frame::Card(card) => {
             let cards = store.own_cards().map_err(|e| works(&e))?;
@@ -118,12 +118,12 @@ fn outcome_holds(outcome: &Outcome, store: &Store) -> Holds {
         Outcome::Queued { message_id, state } => {
             let message = store.outgoing(message_id).map_err(|e| works(&e))?;
             let stored = message.as_ref().map(DeliveryState::of);
-            that(stored == Some(*state), "a text was accepted and not stored")
+            that(stored == Some(*state), "a text was accepted but not stored")
         }
         Outcome::Contact(identity) | Outcome::ContactOfOtherName { identity, .. } => {
             let contacts = store.contacts().map_err(|e| works(&e))?;
             let known = contacts.iter().any(|contact| contact.identity == *identity);
-            that(known, "a contact was added and not stored")
+            that(known, "a contact was added but not stored")
         }
         _ => Ok(()),
     }
@@ -133,7 +133,7 @@ fn event_holds(event: &Event, ready: &Ready, store: &Store) -> Holds {
     match event {
         Event::Received(message) => {
             let stored = store.incoming(&message.message_id).map_err(|e| works(&e))?;
-            that(stored.as_ref() == Some(&**message), "a message was shown and not stored")
+            that(stored.as_ref() == Some(&**message), "a message was shown but not stored")
         }
         Event::StateChanged { message_id, .. } => {
             // Of several changes in one step the last is what stands.
@@ -148,7 +148,7 @@ fn event_holds(event: &Event, ready: &Ready, store: &Store) -> Holds {
             if stored == last {
                 return Ok(());
             }
-            let seen = format!("shown as {last:?}, and the evidence says {stored:?}");
+            let seen = format!("shown as {last:?}, but the evidence says {stored:?}");
             Err(Broken::new(Invariant::Evidence, seen))
         }
         _ => Ok(()),

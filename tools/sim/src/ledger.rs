@@ -181,10 +181,13 @@ impl Ledger {
             return if first { Ok(()) } else { Err(twice) };
         };
         let Some(fate) = self.messages.get_mut(&id) else {
-            return Err(Broken::new(Invariant::Authentic, "a message was shown that nobody wrote"));
+            return Err(Broken::new(
+                Invariant::Authentic,
+                "a message was shown that was never sent",
+            ));
         };
         if fate.to != device || text != fate.text {
-            let seen = "a message was shown that is another's or says something else";
+            let seen = "a message was shown with the wrong sender, recipient or text";
             return Err(Broken::new(Invariant::Authentic, seen));
         }
         fate.shown += 1;
@@ -200,7 +203,7 @@ impl Ledger {
         fate.state = state;
         let confirmed = matches!(state, DeliveryState::Delivered | DeliveryState::Read);
         if confirmed && fate.stored.is_none() && !fate.lost {
-            let seen = "a message is shown as delivered and its recipient does not have it";
+            let seen = "a message is shown as delivered, but its recipient does not have it";
             return Err(Broken::new(Invariant::Evidence, seen));
         }
         Ok(())
@@ -223,7 +226,10 @@ impl Ledger {
         if committed {
             return Ok(());
         }
-        let seen = format!("n{peer} is noted as having {}, and has not", self.envelope_name(id));
+        let seen = format!(
+            "n{peer} is recorded as having {}, but does not have it",
+            self.envelope_name(id)
+        );
         Err(Broken::new(Invariant::Evidence, seen))
     }
 
@@ -239,7 +245,7 @@ impl Ledger {
             _ if self.origins.get(id) == Some(&from.device) => Ok(()),
             Some(granted) if from.honest && ttl >= granted => {
                 let name = self.envelope_name(id);
-                let seen = format!("{name} came with ttl {granted} and is spread with {ttl}");
+                let seen = format!("{name} arrived with ttl {granted} but is spread with {ttl}");
                 Err(Broken::new(Invariant::NoSpreadAtZero, seen))
             }
             _ => Ok(()),

@@ -19,34 +19,34 @@ use tortalk_sim::{Keep, Outcome, Plan, measured, shrink, swarm};
 #[derive(Parser)]
 #[command(
     name = "tortalk-sim",
-    about = "Many nodes on the real machine, in virtual time",
+    about = "Simulate many nodes on the real engine, in virtual time",
     // A script that adds its own options to ours means those.
     args_override_self = true
 )]
 struct Arguments {
-    /// How many seeds
+    /// Number of seeds
     #[arg(long, value_name = "N", default_value_t = 300)]
     seeds: u64,
-    /// The first seed
+    /// First seed
     #[arg(long, value_name = "S", default_value_t = 1)]
     from: u64,
-    /// This seed alone
+    /// Run only this seed
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Prints the whole trace of the seed
+    /// Print the full trace of the seed
     #[arg(long, requires = "seed")]
     trace: bool,
-    /// Looks for a smaller plan of the seed that fails in the same way
+    /// Search for a smaller plan that fails in the same way
     #[arg(long, requires = "seed")]
     shrink: bool,
-    /// Figures of a network, a village and a relay in place of faults
+    /// Print measurements for LAN, village and relay scenarios instead of injecting failures
     #[arg(long, conflicts_with_all = ["trace", "shrink", "seeds", "from"])]
     table: bool,
-    /// For how long texts lie still although a way is open, in stories of long
-    /// absences, wrong clocks, restored relays and changing networks, or in one of them
+    /// Measure how long messages stall although a path is available, in one scenario or all:
+    /// long absences, wrong clocks, restored relays and network changes
     #[arg(long, value_enum, value_name = "STORY", conflicts_with = "table")]
     waits: Option<Option<Story>>,
-    /// Simulations at a time; all processors if not given
+    /// Number of parallel simulations; one per core by default
     #[arg(long, value_name = "N")]
     jobs: Option<usize>,
 }
@@ -80,8 +80,8 @@ fn one(seed: u64, arguments: &Arguments) -> bool {
     let Some(violation) = &outcome.violation else {
         let Outcome { trace_hash, lines, ended, happenings, .. } = &outcome;
         println!(
-            "seed {seed}: held; trace {trace_hash}, {lines} lines, \
-             {happenings} happenings until {ended}"
+            "seed {seed}: passed; trace {trace_hash}, {lines} lines, {happenings} events until \
+             {ended}"
         );
         return true;
     };
@@ -104,7 +104,7 @@ fn figures(seed: u64) -> bool {
             return false;
         }
         println!("{}", table::row(name, plan.people.len(), &outcome.figures));
-        eprintln!("  ({} happenings in {} s)", outcome.happenings, started.elapsed().as_secs());
+        eprintln!("  ({} events in {} s)", outcome.happenings, started.elapsed().as_secs());
     }
     println!("{}", table::LEGEND);
     true
@@ -126,13 +126,12 @@ fn many(arguments: &Arguments) -> bool {
     let seconds = started.elapsed().as_secs();
     if let Some(outcome) = failed {
         report(outcome, &again(outcome.seed, arguments));
-        println!("a fault in one of {seeds} seeds, after {seconds} s");
+        println!("an invariant was violated in one of {seeds} seeds, after {seconds} s");
         return false;
     }
     println!(
-        "{seeds} seeds held: {written} messages written, {delivered} delivered, \
-         {happenings} happenings, {commits} commits, in {seconds} s; \
-         the slowest, seed {}, took {} ms",
+        "{seeds} seeds passed: {written} messages written, {delivered} delivered, {happenings} \
+         events, {commits} commits, in {seconds} s; the slowest, seed {}, took {} ms",
         slowest.1, slowest.0
     );
     true
@@ -208,11 +207,11 @@ fn report(outcome: &Outcome, how: &str) {
         println!("  {line}");
     }
     println!("seed {}: {violation}", outcome.seed);
-    println!("again: cargo xtask sim --seed {}{how} --trace", outcome.seed);
+    println!("to reproduce: cargo xtask sim --seed {}{how} --trace", outcome.seed);
 }
 
 fn print_plan(plan: &Plan) {
-    println!("a smaller plan fails likewise, {} incidents:", plan.incidents.len());
+    println!("a smaller plan fails in the same way, with {} incidents:", plan.incidents.len());
     for (number, person) in plan.people.iter().enumerate() {
         println!("  n{number} {person:?}");
     }

@@ -18,11 +18,11 @@ const REST: u64 = 30 * MINUTE;
 /// What a plan is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
 pub enum Story {
-    /// People are away for up to 90 days.
+    /// Users are offline for up to 90 days.
     Absences,
-    /// Clocks of people and relays are wrong, and put right.
+    /// The clocks of users and relays are wrong and later corrected.
     Clocks,
-    /// Relays go on with an older database, an empty one, or after a while.
+    /// Relays restart with an older or empty database, or after an outage.
     Relays,
     /// Addresses and networks change, links break, devices sleep.
     Networks,

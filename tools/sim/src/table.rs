@@ -8,7 +8,7 @@ use tortalk_sim::{Figures, Waited};
 /// The names of the columns of [`still`].
 pub(crate) fn still_head() -> String {
     let mut line = format!("{:<12}{:>8}{:>8}", "story", "texts", "late");
-    for way in ["any way", "a link"] {
+    for way in ["any path", "a link"] {
         for name in ["p50", "p99", "longest"] {
             let _fits = write!(line, "{:>18}", format!("{way} {name}"));
         }
@@ -34,7 +34,7 @@ pub(crate) fn still(name: &str, waited: &[Waited]) -> String {
 
 /// What the columns of [`still`] are.
 pub(crate) const STILL_LEGEND: &str = "\
-For how long each text lay still, at the longest, while it could have gone on: by any way,
+The longest stall of each message while it could have made progress: over any path,
 and with a link to its recipient. late: longer than 10 s, or 2 s with a link.";
 
 /// The names of the columns.
@@ -52,10 +52,10 @@ pub(crate) fn head() -> String {
 
 /// What the columns are.
 pub(crate) const LEGEND: &str = "\
-arrived: of the messages written, in per cent. p50 to p99: from writing to the recipient's disk.
-Per message that arrived: holders: devices besides the sender's that kept an envelope with it;
-copies: times that one went over a link or to a relay; bytes: of those; all bytes: of everything
-on links and with relays (receipts, offers, cards, greetings), by the number of messages.";
+arrived: percentage of messages sent. p50 to p99: latency from sending to the recipient's disk.
+Per arrived message: holders: devices other than the sender's that stored an envelope with it;
+copies: transfers of such an envelope over a link or to a relay; bytes: the size of those copies;
+all bytes: all link and relay traffic (receipts, offers, cards, Hello frames).";
 
 /// One scenario.
 pub(crate) fn row(name: &str, people: usize, figures: &Figures) -> String {

@@ -73,7 +73,7 @@ pub(crate) fn print_late(outcome: &Outcome) {
     for (number, message) in outcome.messages.iter().enumerate() {
         if !message.waited.is_in_time() {
             println!(
-                "m{number} of {} from n{} to n{} lay still: {}; its sender sees: {}",
+                "m{number} of {} from n{} to n{} stalled: {}; its sender sees: {}",
                 message.written,
                 message.from,
                 message.to,

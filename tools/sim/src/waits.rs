@@ -31,7 +31,7 @@ impl fmt::Display for Waited {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time =
             |ms: Option<u64>| ms.map_or_else(|| "never".to_owned(), |ms| Moment(ms).to_string());
-        write!(f, "{} with a link open, {} with any way", time(self.by_link), time(self.by_any))
+        write!(f, "{} with a link open, {} with any path", time(self.by_link), time(self.by_any))
     }
 }
 

@@ -210,7 +210,7 @@ impl World {
             self.now = self.now.max(at);
             self.happenings += 1;
             if rush > RUSH_MAX {
-                let broken = Broken::new(Invariant::Works, "things happen without end");
+                let broken = Broken::new(Invariant::Works, "the simulation does not terminate");
                 return Err(broken.by(self.now, None));
             }
             self.happen(happening)?;
@@ -372,7 +372,7 @@ impl World {
     /// A relay that is no liar has had what it signed for.
     fn at_relay(&mut self, id: &MessageId, key: &RelayKey, proof: &[u8]) -> Holds {
         let Some(number) = self.relays.iter().position(|relay| relay.key() == *key) else {
-            return Err(Broken::new(Invariant::Evidence, "a relay that is none is evidence"));
+            return Err(Broken::new(Invariant::Evidence, "the evidence names an unknown relay"));
         };
         let relay = &self.relays[number];
         let proof = StorageProof::parse(proof).ok().filter(|proof| proof.holds_for(key));
@@ -385,7 +385,7 @@ impl World {
             return Ok(());
         }
         let name = self.ledger.message_name(id);
-        let seen = format!("{name} is noted as being at r{number}, and never was");
+        let seen = format!("{name} is recorded as stored at r{number}, but never was");
         Err(Broken::new(Invariant::Evidence, seen))
     }
 
@@ -508,7 +508,7 @@ impl World {
             let by = |broken: Broken| broken.by(self.now, None);
             let bytes = relay.held_bytes().map_err(by)?;
             if bytes > 0 {
-                let seen = format!("r{number} holds {bytes} bytes still");
+                let seen = format!("r{number} still holds {bytes} bytes");
                 return Err(by(Broken::new(Invariant::PurgedInTheEnd, seen)));
             }
         }
@@ -523,7 +523,7 @@ impl World {
                 let broken = match held {
                     Ok(None) => continue,
                     Ok(Some(_)) => {
-                        let seen = format!("e{} is held still", fate.number);
+                        let seen = format!("e{} is still held", fate.number);
                         Broken::new(Invariant::PurgedInTheEnd, seen)
                     }
                     Err(error) => works(&error),

@@ -58,7 +58,7 @@ impl World {
                 continue;
             }
             let MessageFate { number, from, to, written, .. } = fate;
-            let seen = format!("m{number} of {written} from n{from} to n{to} lay still: {waited}");
+            let seen = format!("m{number} of {written} from n{from} to n{to} stalled: {waited}");
             return Err(Broken::new(Invariant::GoesOn, seen).by(self.now, Some(*from)));
         }
         Ok(())
