@@ -113,8 +113,8 @@ impl Lock {
     #[must_use]
     pub fn text(&self) -> String {
         let mut text = String::from(
-            "# MUSTs that may be without a case, and how many of them without a reason too.\n\
-             # Written by `conformance --uncovered --bless`, which takes out what has a case.\n",
+            "# The MUSTs that may lack a case, and how many of them may also lack a reason.\n\
+             # Written by `conformance --uncovered --bless`, which removes covered ids.\n",
         );
         text += &format!("open {}\n", self.open);
         for id in &self.ids {

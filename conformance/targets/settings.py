@@ -1,7 +1,7 @@
-"""Turns the {settings} of spec/annex-targets.md, section 4, into what our programs read.
+"""Converts the {settings} of spec/annex-targets.md, section 4, for the reference binaries.
 
-settings.py node PORT [FILE] prints a settings.toml; settings.py relay PORT [FILE] options.
-Without a file everything is as the annex has it for the profile wire.
+`settings.py node PORT [FILE]` prints a settings.toml, and `settings.py relay PORT [FILE]` prints
+options. Without a file, it uses the annex's defaults for the wire profile.
 """
 
 import json
@@ -31,7 +31,7 @@ def node(port, settings):
         lines += ["[server]", f"safety_mode = {json.dumps(settings.pop('safety'))}"]
         if "tor_socks" in settings:
             lines.append(f'tor_socks = "socks5h://{settings.pop("tor_socks")}"')
-    settings.pop("trusts", None)  # the scripts see to it
+    settings.pop("trusts", None)  # handled by the shell scripts
     for relay in settings.pop("relays", []):
         lines.append("[[relays]]")
         lines += [f"{name} = {json.dumps(relay[name])}" for name in ("url", "key")]
@@ -41,7 +41,7 @@ def node(port, settings):
 def relay(_port, settings):
     names = {"mailboxes": "mailboxes", "connections": "connections",
              "connections_per_source": "connections-per-source"}
-    settings.pop("restored", None)  # tortalk-relay.sh sees to it
+    settings.pop("restored", None)  # handled by tortalk-relay.sh
     options = [f"--{names[name]}={settings.pop(name)}" for name in sorted(names.keys() & settings)]
     for name, option in (("mailbox_bytes", "mailbox-mib"), ("total_bytes", "total-mib")):
         if name in settings:

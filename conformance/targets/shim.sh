@@ -1,9 +1,9 @@
 #!/bin/sh
-# Starts this repository's node or relay with the control channel of profile shim as a target
+# Starts the reference node or relay with the shim profile's control channel as a target
 # (spec/annex-targets.md, sections 4 and 5):
 #   shim.sh node PORT DIR CARDS SETTINGS CONTROL
 #   shim.sh relay PORT DIR SETTINGS CONTROL
-# SHIM names the program, RELAY the one that makes a relay's folder.
+# SHIM is the shim binary; RELAY is the binary that initialises a relay's directory.
 set -eu
 role=$1 port=$2 folder=$3
 shim=${SHIM:-tortalk-shim}
@@ -13,10 +13,10 @@ node)
     cards=$4 settings=$5 control=$6
     mkdir -p "$folder/profile"
     python3 "$settings_of" node "$port" "$settings" >"$folder/profile/settings.toml"
-    # What rustls-native-certs takes for the authorities of the machine.
+    # rustls-native-certs reads the trusted root certificates from here.
     trusts=$(sed -n 's/.*"trusts": *"\([^"]*\)".*/\1/p' "$settings")
     [ -z "$trusts" ] || export SSL_CERT_FILE="$trusts"
-    # A file that may not grow is an error like a full disk, and not the end of the process.
+    # Make exceeding the file size limit an I/O error, like a full disk, instead of a fatal signal.
     trap '' XFSZ
     exec "$shim" node --profile "$folder/profile" --cards "$cards" --control "$control"
     ;;
@@ -24,11 +24,11 @@ relay)
     settings=$4 control=$5 data=$folder/relay
     relay=${RELAY:-tortalk-relay}
     [ -d "$data" ] || "$relay" init --data "$data" >/dev/null
-    # Only an operator knows that a backup was put back (spec/relay.md, RLY-69).
+    # Only the operator knows that a backup was restored (spec/relay.md, RLY-69).
     if grep -q '"restored": *true' "$settings"; then
         "$relay" restored --data "$data" >/dev/null
     fi
-    # The options have no spaces in them.
+    # The options contain no spaces.
     options=$(python3 "$settings_of" relay "$port" "$settings")
     exec "$shim" relay --control "$control" --data "$data" --listen "127.0.0.1:$port" $options
     ;;

@@ -1,7 +1,7 @@
-"""Answers questions from standard input: an implementation for `conformance vectors --impl`.
+"""Answers queries from standard input: an implementation for `conformance vectors --impl`.
 
-One line in, one line out: `{"n": 1, "object": "card", "input": {…}}` is answered by
-`{"n": 1, "verdict": "ok", "output": {…}}`, or by the class of the refusal without an output.
+Each input line gets one output line. `{"n": 1, "object": "card", "input": {…}}` is answered with
+`{"n": 1, "verdict": "ok", "output": {…}}`, or with the rejection class and no output.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from objects import OBJECTS
 
 
 def main() -> int:
-    """Answers until the input ends."""
+    """Answers queries until the input ends."""
     for line in sys.stdin:
         question = json.loads(line)
         print(json.dumps({"n": question["n"], **answer(question)}), flush=True)
@@ -23,7 +23,7 @@ def main() -> int:
 
 
 def answer(question: dict[str, Any]) -> dict[str, Any]:
-    """A verdict, and what was computed."""
+    """Returns the verdict and the computed output."""
     if (operation := OBJECTS.get(question["object"])) is None:
         return {"verdict": "unsupported"}
     try:

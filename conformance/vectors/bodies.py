@@ -1,4 +1,4 @@
-"""spec/seal.md, section 1, "Bodies": their layouts, who sees them, who confirms them."""
+"""spec/seal.md, section 1, "Bodies": layouts, visibility and which bodies get receipts."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def _unknown(reader: Reader, fields: dict[str, Any]) -> None:
 
 @dataclass(frozen=True)
 class BodyType:
-    """A row of the table."""
+    """One row of the body type table."""
 
     parts: tuple[Part, ...]
     visible: bool
@@ -85,7 +85,7 @@ BODIES = {
 
 
 def body_type(number: int) -> BodyType:
-    """The row of a number, also of one that is not known (SEA-36, SEA-37)."""
+    """Returns the row for a type number, including unknown ones (SEA-36, SEA-37)."""
     later = BodyType((_unknown,), visible=True, receipt=not number & CRITICAL)
     return BODIES.get(number, later)
 

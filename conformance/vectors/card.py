@@ -27,7 +27,7 @@ FORBIDDEN = (
 
 @dataclass
 class SealingKey:
-    """A sealing key and its window."""
+    """A sealing key and its validity window."""
 
     not_before: int
     not_after: int
@@ -36,7 +36,7 @@ class SealingKey:
 
 @dataclass
 class Mailbox:
-    """A mailbox and its owner's statement."""
+    """A mailbox and its ownership signature."""
 
     kind: int
     key: bytes
@@ -45,7 +45,7 @@ class Mailbox:
 
 @dataclass
 class Card:
-    """The fields of a card that was accepted."""
+    """The fields of an accepted card."""
 
     kind: int
     identity: bytes
@@ -58,11 +58,11 @@ class Card:
     contact: dict[str, Any] | None = field(default=None)
 
     def mailbox(self, kind: int) -> str | None:
-        """The first mailbox of a kind, which is the one that is written to."""
+        """Returns the first mailbox of a kind, which is the one that senders use."""
         return next((m.key.hex() for m in self.mailboxes if m.kind == kind), None)
 
     def newest_key_id(self, now: int) -> str:
-        """IDN-48; of two with one `not_before` the first."""
+        """IDN-48; if two keys have the same `not_before`, the first wins."""
         valid = [key for key in self.sealing_keys if key.not_before <= now < key.not_after]
         if not valid:
             return ""
@@ -70,7 +70,7 @@ class Card:
 
 
 def read_card(data: bytes) -> Card:
-    """All checks of section 6.2, in its order."""
+    """Runs all checks of section 6.2, in order."""
     if len(data) > CARD_MAX:  # IDN-27
         raise Refused("decode", f"{len(data)} bytes")
     reader = Reader(data)
@@ -123,7 +123,7 @@ def _read_mailbox(reader: Reader) -> Mailbox:
 
 
 def _read_contact_part(reader: Reader) -> tuple[dict[str, Any], list[bytes]]:
-    """In the names of the vectors, and the keys of the relays."""
+    """Returns the fields under their vector names, and the relay keys."""
     part: dict[str, Any] = {
         "deposit_key": reader.take(32).hex(),
         "read_key": reader.take(32).hex(),

@@ -1,4 +1,4 @@
-"""Runs every test vector of spec/vectors and compares; see README.md."""
+"""Runs every test vector in spec/vectors and compares the results; see README.md."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from objects import VECTORS, Vector, fault_of, load
 
 @dataclass
 class Report:
-    """What became of the vectors of one object."""
+    """The results for the vectors of one object."""
 
     accepting: int = 0
     refusing: int = 0
@@ -24,7 +24,7 @@ class Report:
 
     @property
     def total(self) -> int:
-        """How many vectors were run."""
+        """The number of vectors that were run."""
         return self.accepting + self.refusing
 
 
@@ -44,7 +44,7 @@ def run(name: str, vectors: list[Vector]) -> Report:
 
 
 def check(files: dict[str, list[Vector]]) -> bool:
-    """Runs all and prints a line for each object."""
+    """Runs all vectors and prints one line per object."""
     reports = {name: run(name, vectors) for name, vectors in files.items()}
     for report in reports.values():
         for fault in report.faults:
@@ -60,7 +60,7 @@ def check(files: dict[str, list[Vector]]) -> bool:
 
 
 def main() -> int:
-    """The exit code: 0 when all agree, else 1."""
+    """Returns the exit code: 0 if all vectors agree, otherwise 1."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--self-test", action="store_true", help="show that faults are noticed")
     parser.add_argument("--answer", action="store_true", help="answer questions line by line")

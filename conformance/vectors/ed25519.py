@@ -1,6 +1,6 @@
-"""Ed25519 by CNV-10 to CNV-16 of spec/README.md, in integers.
+"""Ed25519 according to CNV-10 to CNV-16 of spec/README.md, in plain integer arithmetic.
 
-Slow, and not in constant time: it is for public vectors alone.
+Slow and not constant-time: use it only for public test vectors.
 """
 
 from __future__ import annotations
@@ -26,11 +26,11 @@ second_opinions = 0
 
 
 class Disagreement(Exception):
-    """PyNaCl differs from the rules."""
+    """PyNaCl disagrees with the spec's rules."""
 
 
 def decode(encoding: bytes) -> Point | None:
-    """The point of a canonical encoding (CNV-10, CNV-13)."""
+    """Decodes a canonically encoded point (CNV-10, CNV-13)."""
     number = int.from_bytes(encoding, "little")
     sign, y = number >> 255, number & ((1 << 255) - 1)
     if len(encoding) != 32 or y >= P:
@@ -65,12 +65,12 @@ def multiply(scalar: int, point: Point) -> Point:
 
 
 def equal(a: Point, b: Point) -> bool:
-    """Whether two points are the same."""
+    """Returns whether two points are equal."""
     return (a[0] * b[2] - b[0] * a[2]) % P == 0 and (a[1] * b[2] - b[1] * a[2]) % P == 0
 
 
 def has_small_order(point: Point) -> bool:
-    """Whether it is one of the eight points with `8·A` = identity."""
+    """Returns whether the point has small order (`8·A` is the identity)."""
     return equal(multiply(8, point), IDENTITY)
 
 
@@ -85,7 +85,7 @@ BASE = base_point()
 
 
 def broken_key_rule(key: bytes) -> str | None:
-    """The rule that a public key breaks."""
+    """Returns the rule that a public key violates, if any."""
     point = decode(key)
     if point is None:
         return "CNV-10"
@@ -95,7 +95,7 @@ def broken_key_rule(key: bytes) -> str | None:
 
 
 def broken_rule(key: bytes, signed: bytes, signature: bytes) -> str | None:
-    """The first rule that a signature breaks, in the order of the document."""
+    """Returns the first rule that a signature violates, in the spec's order."""
     if rule := broken_key_rule(key):
         return rule
     r, s = signature[:32], int.from_bytes(signature[32:], "little")
@@ -115,7 +115,7 @@ def broken_rule(key: bytes, signed: bytes, signature: bytes) -> str | None:
 
 
 def is_valid(key: bytes, use: str, signed: bytes, signature: bytes) -> bool:
-    """Whether `key` signed `LABEL ‖ signed`; PyNaCl is asked as well."""
+    """Returns whether `key` signed `LABEL ‖ signed`, cross-checked with PyNaCl."""
     global second_opinions
     message = label(use) + signed
     rule = broken_rule(key, message, signature)
@@ -126,7 +126,7 @@ def is_valid(key: bytes, use: str, signed: bytes, signature: bytes) -> bool:
 
 
 def must_be_signed(key: bytes, use: str, signed: bytes, signature: bytes) -> None:
-    """Refuses what `key` did not sign."""
+    """Rejects data that `key` did not sign."""
     if not is_valid(key, use, signed, signature):
         raise Refused("signature", f"not signed by {key.hex()}")
 

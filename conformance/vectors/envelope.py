@@ -44,7 +44,7 @@ def key_id(public: bytes) -> bytes:
 
 
 def read_envelope(data: bytes) -> Envelope:
-    """Section 4, in its order."""
+    """Runs the checks of section 4, in order."""
     reader = Reader(data)
     if (layout := reader.uint(1)) != 1:  # ENV-02
         raise Refused("decode", f"layout {layout}")

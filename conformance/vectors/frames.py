@@ -1,4 +1,4 @@
-"""Frames (spec/link.md, sections 1 and 4.4) and beacons (spec/discovery.md), by protobuf."""
+"""Protobuf frames (spec/link.md, sections 1 and 4.4) and beacons (spec/discovery.md)."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ BEACON_MAX = 64
 
 
 def _compile(*names: str) -> list[Any]:
-    """The modules of `.proto` files, made anew from the source in a temporary folder."""
+    """Compiles `.proto` files into Python modules in a temporary directory."""
     with tempfile.TemporaryDirectory() as folder:
         paths = [f"tortalk/v1/{name}.proto" for name in names]
         if protoc.main(["protoc", f"-I{PROTO}", f"--python_out={folder}", *paths]):
@@ -98,7 +98,7 @@ TYPE_OF = {name: number for number, name in FRAME_TYPES.items()}
 
 
 def parse(message: Message, data: bytes) -> Message:
-    """LNK-38, CNV-18, CNV-19: the bytes as a message of this type."""
+    """LNK-38, CNV-18, CNV-19: parses the bytes as a message of this type."""
     try:
         message.ParseFromString(data)
     except DecodeError as error:
@@ -108,7 +108,7 @@ def parse(message: Message, data: bytes) -> Message:
 
 
 def _check_wire_types(message: Message) -> None:
-    # The library keeps a known field of another wire type among the unknown ones.
+    # The library treats a known field with the wrong wire type as an unknown field.
     known = message.DESCRIPTOR.fields_by_number
     if any(field.field_number in known for field in UnknownFieldSet(message)):
         raise Refused("decode", "a field of another wire type")
@@ -138,13 +138,13 @@ def encode_frame(name: str, message: Message) -> bytes:
 
 @dataclass
 class FrameReader:
-    """Takes a stream in pieces and gives its frames (section 4.4)."""
+    """Incremental frame decoder for a byte stream (section 4.4)."""
 
     buffer: bytes = b""
     unknown_bytes: int = 0
 
     def frames(self, data: bytes) -> list[tuple[str, Message]]:
-        """The whole frames that are there now, without those that are skipped."""
+        """Returns the complete frames received so far, except skipped ones."""
         self.buffer += data
         found = []
         while (frame := self._next()) is not None:
@@ -182,7 +182,7 @@ class FrameReader:
 
 
 def shown(message: Message) -> dict[str, Any]:
-    """The fields of a message in the form of the vectors."""
+    """Returns the fields of a message in the format of the vectors."""
     return {field.name: _shown_field(message, field) for field in message.DESCRIPTOR.fields}
 
 
@@ -232,7 +232,7 @@ def run_beacon(given: Input) -> Output:
 
 
 def run_rpc(given: Input) -> Output:
-    """rpc.json: a message of relay.proto, written anew."""
+    """rpc.json: decodes and re-encodes a message of relay.proto."""
     types = {name: getattr(relay_pb, name) for name in relay_pb.DESCRIPTOR.message_types_by_name}
     message = given.one_of("type", types)()
     data = given.hex("bytes")

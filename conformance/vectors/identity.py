@@ -1,4 +1,4 @@
-"""spec/identity.md: keys, what is signed, stamps, safety numbers, invites."""
+"""spec/identity.md: keys, signed data, stamps, safety numbers and invites."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ INVITE_TEXT_MAX = 4096
 INVITE_MAX = 250
 SCHEME = "mesh:"
 ALPHABET = "abcdefghijklmnopqrstuvwxyz234567"
-# The Unicode property White_Space; `str.isspace` has U+001C to U+001F besides.
+# The Unicode property White_Space; `str.isspace` also includes U+001C to U+001F.
 WHITE_SPACE = frozenset(
     "\t\n\v\f\r \x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a"
     "\u2028\u2029\u202f\u205f\u3000"
 )
-# Only these letters have two cases here: `str.lower` maps U+212A to `k`.
+# Fold only these letters, because `str.lower` maps U+212A to `k`.
 LOWER = str.maketrans("ABCDEFGHIJKLMNOPQRSTUVWXYZ", "abcdefghijklmnopqrstuvwxyz")
 
 
@@ -43,7 +43,7 @@ def check_key(key: bytes) -> None:
         raise Refused("rule", f"key {key.hex()} breaks {rule}")
 
 
-# What is signed (section 2).
+# Signed data (section 2).
 
 
 def check_mailbox_owner(mailbox: bytes, identity: bytes, kind: int, signature: bytes) -> None:
@@ -59,7 +59,7 @@ def link_auth_bytes(
     payloads: tuple[bytes, bytes],
     handshake_hash: bytes,
 ) -> bytes:
-    """What a link authentication signs, behind the label (IDN-03)."""
+    """The bytes that a link authentication signs, after the label (IDN-03)."""
     initiator, responder = payloads
     return (
         uint(role, 1) + identity + device_id + instance_id
@@ -70,7 +70,7 @@ def link_auth_bytes(
 
 
 def mailbox_proof_bytes(role: int, handshake_hash: bytes) -> bytes:
-    """What a mailbox proof signs, behind the label (IDN-04)."""
+    """The bytes that a mailbox proof signs, after the label (IDN-04)."""
     return uint(role, 1) + handshake_hash
 
 
@@ -118,7 +118,7 @@ def check_port(port: int) -> None:
 
 
 def read_relays(reader: Reader, most: int) -> list[dict[str, Any]]:
-    """A count and relays, in the names of the vectors; their keys are not checked."""
+    """Reads a counted list of relays under their vector names; their keys are not checked."""
     relays = []
     for _ in range(reader.count(1, most)):
         kind, address, port = read_relay_address(reader)
@@ -133,7 +133,7 @@ def read_relays(reader: Reader, most: int) -> list[dict[str, Any]]:
 
 
 def invite_bytes(text: str) -> bytes:
-    """IDN-13 to IDN-17: the bytes of a pasted text."""
+    """IDN-13 to IDN-17: decodes a pasted invite into bytes."""
     if len(text.encode("utf-8")) > INVITE_TEXT_MAX:  # IDN-15
         raise Refused("decode", "too long")
     text = "".join(c for c in text if c not in WHITE_SPACE).translate(LOWER)  # IDN-13, IDN-14
@@ -206,7 +206,7 @@ def _key(given: Input) -> Output:
 
 
 def _signature(given: Input) -> bytes:
-    """The signature of a vector, the last field that is read."""
+    """Reads the vector's signature, which is its last field."""
     signature = given.hex("signature", 64)
     given.done()
     return signature

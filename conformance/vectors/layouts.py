@@ -1,4 +1,4 @@
-"""Bytes: reading layouts, labels and hashes (spec/README.md), and the fields of a vector."""
+"""Byte layouts, labels and hashes (spec/README.md), and access to a vector's fields."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Operation = Callable[["Input"], Output]
 
 
 class Refused(Exception):
-    """The bytes are refused; `expect` is the layer's name in the vectors."""
+    """The input is rejected; `expect` is the rejecting layer's name in the vectors."""
 
     def __init__(self, expect: str, why: str) -> None:
         super().__init__(f"{expect}: {why}")
@@ -22,11 +22,11 @@ class Refused(Exception):
 
 
 class CannotRun(Exception):
-    """The vector is of a kind that this program does not know."""
+    """The vector is of an unknown kind."""
 
 
 class Reader:
-    """Reads a layout from the front; CNV-04 and CNV-05 are `decode`."""
+    """Sequential reader for a byte layout; violations of CNV-04 and CNV-05 are `decode`."""
 
     def __init__(self, data: bytes) -> None:
         self._data = data
@@ -34,12 +34,12 @@ class Reader:
 
     @property
     def left(self) -> int:
-        """How many bytes are still there."""
+        """The number of bytes remaining."""
         return len(self._data) - self._at
 
     @property
     def before(self) -> bytes:
-        """All bytes that were read."""
+        """All bytes read so far."""
         return self._data[: self._at]
 
     def take(self, length: int) -> bytes:
@@ -54,28 +54,28 @@ class Reader:
         return int.from_bytes(self.take(width), "big")
 
     def count(self, width: int, highest: int) -> int:
-        """A length or count, judged before anything is taken for it (CNV-05)."""
+        """Reads a length or count and checks it before any data is read for it (CNV-05)."""
         value = self.uint(width)
         if value > highest:
             raise Refused("decode", f"{value} announced, {highest} allowed")
         return value
 
     def counted(self, width: int, longest: int) -> bytes:
-        """The bytes behind their own length."""
+        """Reads length-prefixed bytes."""
         return self.take(self.count(width, longest))
 
     def rest(self) -> bytes:
-        """Everything that is left."""
+        """Reads all remaining bytes."""
         return self.take(self.left)
 
     def end(self) -> None:
-        """Nothing may be left (CNV-05)."""
+        """Rejects trailing bytes (CNV-05)."""
         if self.left:
             raise Refused("decode", f"{self.left} bytes too many")
 
 
 class Input:
-    """The input of a vector; a field that nobody reads makes the vector unknown."""
+    """The input of a vector; an unread field makes the vector unknown."""
 
     def __init__(self, fields: Mapping[str, Any]) -> None:
         self._fields = fields
@@ -89,36 +89,36 @@ class Input:
             raise CannotRun(f"no input `{name}`")
         self._read.add(name)
         value = self._fields[name]
-        # Not isinstance: `true` is no number.
+        # Not isinstance, which would accept `true` as a number.
         if type(value) is not kind:
             raise CannotRun(f"input `{name}` is no {kind.__name__}")
         return value
 
     def text(self, name: str) -> str:
-        """A text as it stands."""
+        """Reads a string."""
         return self._value(name, str)
 
     def number(self, name: str) -> int:
-        """A number."""
+        """Reads a number."""
         return self._value(name, int)
 
     def hex(self, name: str, length: int | None = None) -> bytes:
-        """Bytes in hexadecimal, `length` of them where that is fixed."""
+        """Reads hexadecimal bytes, exactly `length` of them if given."""
         return self._decoded(name, self.text(name), length)
 
     def hex_list(self, name: str) -> list[bytes]:
-        """A list of bytes in hexadecimal."""
+        """Reads a list of hexadecimal byte strings."""
         return [self._decoded(name, text) for text in self._value(name, list)]
 
     def one_of(self, name: str, values: Mapping[str, Any]) -> Any:
-        """What a word stands for."""
+        """Reads a keyword and returns the value that it maps to."""
         word = self.text(name)
         if word not in values:
             raise CannotRun(f"input `{name}` is {word!r}")
         return values[word]
 
     def done(self) -> None:
-        """Every field was read."""
+        """Checks that every field was read."""
         if unread := set(self._fields) - self._read:
             raise CannotRun(f"unknown input {', '.join(sorted(unread))}")
 
@@ -139,7 +139,7 @@ def label(use: str) -> bytes:
 
 
 def blake2b(data: bytes, key: bytes = b"") -> bytes:
-    """BLAKE2b with 32 in its parameter block (CNV-08) and its own key input (CNV-09)."""
+    """BLAKE2b with digest length 32 in its parameter block (CNV-08) and native keying (CNV-09)."""
     return hashlib.blake2b(data, digest_size=32, key=key).digest()
 
 
@@ -159,7 +159,7 @@ def uint(value: int, width: int) -> bytes:
 
 
 def utf8(data: bytes, expect: str) -> str:
-    """Well-formed UTF-8, or `expect`."""
+    """Decodes well-formed UTF-8, or rejects with `expect`."""
     try:
         return data.decode("utf-8")
     except UnicodeDecodeError as error:

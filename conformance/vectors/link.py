@@ -44,18 +44,18 @@ def hkdf(chaining_key: bytes, secret: bytes) -> tuple[bytes, bytes]:
 
 
 class Cipher:
-    """The records of one direction, or the one payload of the handshake."""
+    """The cipher state for one direction's records, or for the handshake payload."""
 
     def __init__(self, key: bytes) -> None:
         self._aead = ChaCha20Poly1305(key)
         self._number = 0
 
     def seal(self, plaintext: bytes, ad: bytes = b"") -> bytes:
-        """The next ciphertext and its tag."""
+        """Encrypts the next plaintext and returns the ciphertext and tag."""
         return self._aead.encrypt(self._nonce(), plaintext, ad)
 
     def open(self, sealed: bytes, ad: bytes, expect: str) -> bytes:
-        """The next plaintext, or `expect`."""
+        """Decrypts the next ciphertext, or rejects with `expect`."""
         try:
             return self._aead.decrypt(self._nonce(), sealed, ad)
         except InvalidTag as error:
@@ -73,7 +73,7 @@ def check_share(share: bytes) -> None:
 
 
 def exchange(secret: X25519PrivateKey, share: bytes) -> bytes:
-    """LNK-18: the library refuses a result of zeros."""
+    """LNK-18: the library rejects an all-zero result."""
     try:
         return secret.exchange(X25519PublicKey.from_public_bytes(share))
     except ValueError as error:
@@ -96,7 +96,7 @@ def read_versions(payload: bytes) -> int:
 
 
 class End:
-    """The tested end. `receive` takes a flight; `due` gives what it writes."""
+    """The end under test. `receive` takes a flight; `due` returns the bytes to send."""
 
     sending: Cipher
     receiving: Cipher
@@ -126,17 +126,17 @@ class End:
         next(self._steps)
 
     def receive(self, flight: bytes) -> None:
-        """Takes what the other end sends at once."""
+        """Processes one flight from the other end."""
         self._inbox += flight
         next(self._steps)
 
     def due(self) -> bytes:
-        """What is to be written now."""
+        """Returns the bytes to send now."""
         writes, self._writes = self._writes, b""
         return writes
 
     def _run(self) -> Wants[None]:
-        """The states of section 4.6; yields where more bytes are wanted."""
+        """The state machine of section 4.6; yields when it needs more bytes."""
         if self.role == 0:
             self._write_message(self._mix(self.share), self._mix(VERSION_LIST))
             version = yield from self._read_message_2()
@@ -165,7 +165,7 @@ class End:
         self.payloads.append(VERSION_LIST)
 
     def _read_message(self) -> Wants[bytes]:
-        """The share and the rest of a handshake message; the share is mixed in."""
+        """Reads a handshake message, mixes in its share, and returns the share and the rest."""
         length = int.from_bytes((yield from self._take(2)), "big")
         if not 1 <= length <= HANDSHAKE_MAX:  # LNK-15
             raise Refused("rule", f"a handshake message of {length} bytes")
@@ -202,7 +202,7 @@ class End:
         return version
 
     def _must_be_known(self, later_bytes: bytes) -> None:
-        """DSC-39, for an end that shows itself to some alone."""
+        """DSC-39, for an end that identifies itself only to certain peers."""
         if self.shown_to is None:
             return
         pairs = [pair_secret(self.seed, contact) for contact in self.shown_to]
@@ -285,7 +285,7 @@ class End:
     def _parsed(self, plaintext: bytes) -> list[tuple[str, Message]]:
         try:
             return self.reader.frames(plaintext)
-        except Refused as error:  # Section 5: here every fault of a frame is `decode`.
+        except Refused as error:  # Section 5: here every frame error is `decode`.
             raise Refused("decode", str(error)) from error
 
     def _take_frames(self, plaintext: bytes) -> None:
@@ -303,7 +303,7 @@ class End:
 
 
 class RefusedEarly(Exception):
-    """Refused before the last flight, or by an end that was not made of its seeds."""
+    """Rejected before the last flight, or by an end that was not derived from its seeds."""
 
 
 def run_link(given: Input) -> Output:
@@ -342,7 +342,7 @@ def run_link(given: Input) -> Output:
 
 
 def _peer(given: Input) -> tuple[bytes, bytes]:
-    """Identity and share of the other end."""
+    """The identity and share of the other end."""
     secret = X25519PrivateKey.from_private_bytes(given.hex("peer_ephemeral", 32))
     identity = public_key(given.hex("peer_identity_seed", 32))
     return identity, secret.public_key().public_bytes_raw()

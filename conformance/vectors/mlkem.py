@@ -1,4 +1,4 @@
-"""FIPS 203 with k = 3: the ciphertext that a given `m` makes. Libraries draw `m` themselves."""
+"""FIPS 203 with k = 3: encapsulation for a given `m`, which libraries sample internally."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def _inverse(values: Polynomial) -> Polynomial:
 
 
 def _product(a: list[Polynomial], b: list[Polynomial]) -> Polynomial:
-    """The sum of the products of two lists (algorithms 11 and 12)."""
+    """The inner product of two vectors (algorithms 11 and 12)."""
     result = [0] * 256
     for f, g in zip(a, b, strict=True):
         for i in range(128):
@@ -96,7 +96,7 @@ def _unpacked(data: bytes, bits: int, length: int = 256) -> Polynomial:
 
 
 def _packed(values: Polynomial, bits: int) -> bytes:
-    """Compressed to so many bits each (4.7), then algorithm 5."""
+    """Compresses each coefficient (4.7), then applies algorithm 5."""
     number = 0
     for i, value in enumerate(values):
         number |= (((value << bits + 1) + Q) // (2 * Q) & ((1 << bits) - 1)) << (bits * i)

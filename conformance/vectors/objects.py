@@ -1,4 +1,4 @@
-"""The objects of spec/vectors: what runs each of them, and how an outcome is compared."""
+"""The objects of spec/vectors: the runner for each, and the comparison of results."""
 
 from __future__ import annotations
 
@@ -49,12 +49,12 @@ OBJECTS: dict[str, Operation] = {
 
 
 def fault_of(name: str, vector: Vector) -> str | None:
-    """What is wrong with a vector or with this program; nothing where both agree."""
+    """Returns the mismatch between a vector and this implementation, if any."""
     try:
         return _compare(vector, *_outcome(OBJECTS[name], vector))
     except CannotRun as error:
         return f"is of an unknown kind: {error}"
-    except Exception as error:  # whatever goes wrong is a fault of this one vector
+    except Exception as error:  # any exception fails only this vector
         return f"{type(error).__name__}: {error}"
 
 
@@ -81,12 +81,12 @@ def _compare(vector: Vector, expect: str, output: Output) -> str | None:
 
 
 def load(folder: Path) -> dict[str, list[Vector]]:
-    """The vectors of every file; a file that cannot be run is an error."""
+    """Loads the vectors of every file; a file that cannot be run is an error."""
     return checked({p.name: json.loads(p.read_text("utf-8")) for p in sorted(folder.iterdir())})
 
 
 def checked(files: dict[str, Any]) -> dict[str, list[Vector]]:
-    """The vectors of each object, if there are vectors of each, and of no other."""
+    """Returns the vectors by object; every known object, and no other, must have some."""
     objects = {}
     for file, data in files.items():
         name = data.get("object")

@@ -1,4 +1,4 @@
-"""spec/identity.md, section 7: recovery codes, statements, and cards that bear them."""
+"""spec/identity.md, section 7: recovery codes, statements, and cards that contain them."""
 
 from __future__ import annotations
 
@@ -27,14 +27,14 @@ def read_code(text: str) -> bytes:
 
 
 def code_text(code: bytes) -> str:
-    """As it stands on paper."""
+    """Formats the code as printed on the recovery sheet."""
     number = int.from_bytes(code + labelled_hash("recovery-sum", code)[:4], "big")
     letters = "".join(ALPHABET[number >> 5 * i & 31] for i in reversed(range(32))).upper()
     return "-".join(letters[i : i + 4] for i in range(0, 32, 4))
 
 
 def recovery_hash(key: bytes) -> bytes:
-    """How contacts know a recovery key."""
+    """The hash by which contacts know a recovery key."""
     return labelled_hash("recovery-hash", key)
 
 
@@ -66,7 +66,7 @@ class Statement:
 
 
 def item(card: Card, wanted: int) -> bytes | None:
-    """The value of the item of this type; versioning.md, section 3."""
+    """Returns the value of the item with this type; versioning.md, section 3."""
     reader = Reader(card.ext)
     while reader.left:
         kind, value = reader.uint(2), reader.counted(2, 1024)
@@ -76,7 +76,7 @@ def item(card: Card, wanted: int) -> bytes | None:
 
 
 def earlier(card: Card) -> list[Statement]:
-    """IDN-59: the statements that lead to the card's identity, or none."""
+    """IDN-59: returns the chain of statements that leads to the card's identity, or none."""
     value = item(card, 5) or b""
     if len(value) > 4 * STATEMENT:
         return []

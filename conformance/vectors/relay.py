@@ -31,7 +31,7 @@ def _authority(given: Input) -> Output:
 
 
 def _check_signed(given: Input, use: str, signed: bytes, count: int = 1, most: int = 1) -> Output:
-    """The last fields of a vector, and a count whose range the layout draws."""
+    """Checks the last fields of a vector, and a count whose range the layout specifies."""
     key, signature = given.hex("key", 32), given.hex("signature", 64)
     given.done()
     if not 1 <= count <= most:

@@ -54,7 +54,7 @@ def bucket_of(length: int) -> int:
 
 
 def open_envelope(recipient: suite1.KeyPair, me: bytes, data: bytes) -> tuple[Signed, bytes, bytes]:
-    """Section 5, in its order: the message, its signed bytes and the purge key."""
+    """Runs section 5 in order; returns the message, its signed bytes and the purge key."""
     envelope = read_envelope(data)
     if envelope.suite != 1:  # SEA-15
         raise Refused("seal", f"suite {envelope.suite}")

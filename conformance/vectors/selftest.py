@@ -1,4 +1,4 @@
-"""Changes each vector in memory, one thing at a time: each change has to be noticed."""
+"""Mutates each vector in memory, one change at a time; every change must be detected."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ WORDS = frozenset({"op", "proof", "role", "kind", "type"})
 
 
 def run(files: dict[str, list[Vector]]) -> bool:
-    """Whether every change was noticed; prints a line for each object."""
+    """Returns whether every change was detected, and prints one line per object."""
     unnoticed: list[str] = []
     changes = 0
     for name, vectors in files.items():
@@ -41,7 +41,7 @@ def run(files: dict[str, list[Vector]]) -> bool:
 
 
 def _files(objects: dict[str, list[Vector]]) -> list[str]:
-    """Files that are unknown, missing, empty or without what they need."""
+    """Files that are unknown, missing, empty or incomplete."""
     files: dict[str, Any] = {
         f"{name}.json": {"object": name, "about": "", "vectors": vectors}
         for name, vectors in objects.items()
@@ -68,14 +68,14 @@ def _files(objects: dict[str, list[Vector]]) -> list[str]:
 
 
 def _expectations(vector: Vector) -> Iterator[Vector]:
-    """Accepted for refused, and refused by two other layers."""
+    """Swaps accepted and rejected, and changes the rejecting layer to two others."""
     others = [expect for expect in ("ok", *REFUSALS) if expect != vector["expect"]]
     for expect in (others[0], others[1], others[-1]):
         yield {**vector, "expect": expect}
 
 
 def _outputs(vector: Vector) -> Iterator[Vector]:
-    """Every value of the output changed, left out, and one that nothing computes."""
+    """Changes and omits each output value, and adds one that is never computed."""
     if "output" in vector:
         for path in _leaves(vector["output"]):
             yield _changed(vector, ["output", *path])
@@ -86,7 +86,7 @@ def _outputs(vector: Vector) -> Iterator[Vector]:
 
 
 def _kinds(vector: Vector) -> Iterator[Vector]:
-    """Vectors of a kind that is not known."""
+    """Vectors of an unknown kind."""
     yield {**vector, "expect": "fine"}
     yield {**vector, "more": 1}
     yield {**vector, "input": {}}
@@ -99,9 +99,9 @@ MAKERS = {"expectations": _expectations, "outputs": _outputs, "kinds": _kinds}
 
 
 def _inputs(name: str, vector: Vector) -> int | None:
-    """How many changed inputs of a vector that is accepted were noticed.
+    """Counts the detected input changes of an accepted vector.
 
-    Not all have to be: half of all numbers are keys, and a frame has ignored bytes.
+    Not all are detectable: half of all numbers are valid keys, and a frame has ignored bytes.
     """
     if vector["expect"] != "ok":
         return None
@@ -111,7 +111,7 @@ def _inputs(name: str, vector: Vector) -> int | None:
 
 
 def _leaves(value: Any) -> Iterator[list[Any]]:
-    """The ways to every value in an object."""
+    """The paths to every value in an object."""
     if isinstance(value, dict) and value:
         items: Any = value.items()
     elif isinstance(value, list) and value:
@@ -125,7 +125,7 @@ def _leaves(value: Any) -> Iterator[list[Any]]:
 
 
 def _changed(vector: Vector, path: list[Any], at: int = -1) -> Vector:
-    """A copy with one value changed: in a text the digit `at`, or the last one."""
+    """Returns a copy with one value changed: in a string, the digit `at` or the last one."""
     changed = copy.deepcopy(vector)
     place: Any = changed
     for key in path[:-1]:

@@ -1,4 +1,4 @@
-"""spec/seal.md, section 2: suite 1, step by step, and by the library's own HPKE."""
+"""spec/seal.md, section 2: suite 1, both step by step and with the library's HPKE."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ LIBRARY = hpke.Suite(hpke.KEM.MLKEM768_X25519, hpke.KDF.HKDF_SHA256, hpke.AEAD.C
 
 
 class Disagreement(Exception):
-    """The library's HPKE and the formulas of the document differ."""
+    """The library's HPKE disagrees with the spec's formulas."""
 
 
 class KeyPair:
@@ -42,7 +42,7 @@ class KeyPair:
 
 
 def x25519(secret: X25519PrivateKey, public: bytes) -> bytes:
-    """SEA-05: the library refuses a result of zeros."""
+    """SEA-05: the library rejects an all-zero result."""
     try:
         return secret.exchange(X25519PublicKey.from_public_bytes(public))
     except ValueError as error:
@@ -61,17 +61,17 @@ def check_public(public: bytes) -> None:
 
 
 def encapsulation(recipient: KeyPair, eseed: bytes) -> bytes:
-    """What `eseed` makes for this key."""
+    """The encapsulation that `eseed` produces for this key."""
     share = X25519PrivateKey.from_private_bytes(eseed[32:]).public_key()
     ct_m = mlkem.ciphertext(recipient.public[:ML_KEM_PUBLIC], eseed[:32])
     return ct_m + share.public_bytes_raw()
 
 
 def check_encapsulation(recipient: KeyPair, eseed: bytes, enc: bytes) -> bytes:
-    """The shared secret, if the library agrees that `enc` is what `eseed` makes.
+    """Returns the shared secret, if the library agrees that `eseed` produces `enc`.
 
-    FIPS 203 derives the secret from `m` and the key alone, and decapsulation, which encapsulates
-    again and compares, gives it for the one ciphertext of `m` and for no other.
+    FIPS 203 derives the secret only from `m` and the key. Decapsulation re-encapsulates and
+    compares, so it returns that secret for the ciphertext of `m` and for no other.
     """
     m, e = eseed[:32], X25519PrivateKey.from_private_bytes(eseed[32:])
     ct_m, ct_x = enc[:ML_KEM_CIPHERTEXT], enc[ML_KEM_CIPHERTEXT:]
@@ -100,7 +100,7 @@ def seal(secret: bytes, info: bytes, plaintext: bytes) -> bytes:
 def open_sealed(
     recipient: KeyPair, info: bytes, enc: bytes, ciphertext: bytes, aad: bytes = b""
 ) -> bytes:
-    """SEA-18, by the formulas and, where it can, by the library's HPKE."""
+    """SEA-18, using the formulas and, where possible, also the library's HPKE."""
     plaintext = _open_by_formulas(recipient, info, enc, ciphertext, aad)
     # The library's HPKE takes no aad.
     if not aad and plaintext != _open_by_library(recipient, info, enc + ciphertext):

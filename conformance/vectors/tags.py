@@ -14,7 +14,7 @@ COUNT, LENGTH = 48, 8
 
 
 def pair_secret(seed: bytes, other: bytes) -> bytes:
-    """`pair`: X25519 between two identity keys, each taken to its Montgomery form."""
+    """`pair`: X25519 between two identity keys, each converted to Montgomery form."""
     y = int.from_bytes(other, "little") & (2**255 - 1)
     u = (1 + y) * pow(1 - y, -1, FIELD_PRIME) % FIELD_PRIME
     secret = X25519PrivateKey.from_private_bytes(hashlib.sha512(seed).digest()[:32])
@@ -28,7 +28,7 @@ def link_tag(pair: bytes, initiator_share: bytes, responder_share: bytes) -> byt
 
 
 def has_tag(later_bytes: bytes, tag: bytes) -> bool:
-    """Whether a tag stands behind the version list of message 2."""
+    """Returns whether a tag follows the version list of message 2."""
     if len(later_bytes) < COUNT * LENGTH:
         return False
     return tag in (later_bytes[i * LENGTH : (i + 1) * LENGTH] for i in range(COUNT))

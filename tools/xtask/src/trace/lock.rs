@@ -11,8 +11,8 @@ use crate::report::{Outcome, Report};
 pub(super) const PATH: &str = "spec/requirements.lock";
 
 const HEAD: &str = "\
-# One line per requirement: its id and the hash of its sentence (FNV-1a, 64 bits).
-# After changing a sentence read its tests again, then `cargo xtask trace --bless ID`.
+# One line per requirement: its id and the hash of its text (FNV-1a, 64 bits).
+# After changing a requirement, review its tests, then run `cargo xtask trace --bless ID`.
 ";
 
 /// Ids with the hash of the sentence last read.
