@@ -52,7 +52,7 @@ def check(files: dict[str, list[Vector]]) -> bool:
     for name, r in reports.items():
         counts = f"{r.total:4} vectors: {r.accepting:3} accepting, {r.refusing:3} refusing"
         print(f"{name:9}{counts}; {r.agreed:4} agreed")
-    print(f"PyNaCl agrees about {ed25519.second_opinions} signatures")
+    print(f"PyNaCl agrees on {ed25519.second_opinions} signatures")
     passed = sum(report.agreed for report in reports.values())
     failed = sum(report.total for report in reports.values()) - passed
     print(f"{passed} passed, {failed} failed")
@@ -62,8 +62,8 @@ def check(files: dict[str, list[Vector]]) -> bool:
 def main() -> int:
     """Returns the exit code: 0 if all vectors agree, otherwise 1."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--self-test", action="store_true", help="show that faults are noticed")
-    parser.add_argument("--answer", action="store_true", help="answer questions line by line")
+    parser.add_argument("--self-test", action="store_true", help="check that errors are detected")
+    parser.add_argument("--answer", action="store_true", help="answer queries line by line")
     arguments = parser.parse_args()
     if arguments.answer:
         return answer.main()

@@ -71,13 +71,13 @@ def _outcome(operation: Operation, vector: Vector) -> tuple[str, Output]:
 
 def _compare(vector: Vector, expect: str, output: Output) -> str | None:
     if expect != vector["expect"]:
-        return f"expects {vector['expect']}, is {expect}"
+        return f"expects {vector['expect']}, got {expect}"
     claimed = vector.get("output")
     if output == claimed:
         return None
     names = set(output or {}) | set(claimed or {})
     wrong = [n for n in names if (output or {}).get(n, ...) != (claimed or {}).get(n, ...)]
-    return f"another output: {', '.join(sorted(wrong))}"
+    return f"different output: {', '.join(sorted(wrong))}"
 
 
 def load(folder: Path) -> dict[str, list[Vector]]:

@@ -24,19 +24,19 @@ def run(files: dict[str, list[Vector]]) -> bool:
                 for changed in makes(vector):
                     counts[kind] += 1
                     if fault_of(name, changed) is None:
-                        unnoticed.append(f"{name}.json: {vector['id']}: changed {kind} unnoticed")
+                        unnoticed.append(f"{name}.json: {vector['id']}: changed {kind} undetected")
             if (count := _inputs(name, vector)) is not None:
                 counts["inputs"] += count
                 if count == 0:
-                    unnoticed.append(f"{name}.json: {vector['id']}: no changed byte is noticed")
+                    unnoticed.append(f"{name}.json: {vector['id']}: no changed byte is detected")
         if not all(counts.values()):
-            unnoticed.append(f"{name}.json: nothing of a kind was changed")
+            unnoticed.append(f"{name}.json: one kind of change was not tried")
         changes += sum(counts.values())
         print(f"{name:9}" + ", ".join(f"{count:4} {kind}" for kind, count in counts.items()))
     unnoticed += _files(files)
     for line in unnoticed:
         print(line)
-    print(f"{changes} changes, {len(unnoticed)} not noticed")
+    print(f"{changes} changes, {len(unnoticed)} not detected")
     return not unnoticed
 
 
@@ -61,7 +61,7 @@ def _files(objects: dict[str, list[Vector]]) -> list[str]:
     for what, changed in wrong.items():
         try:
             checked(changed)
-            unnoticed.append(f"{what} is not noticed")
+            unnoticed.append(f"{what} is not detected")
         except CannotRun:
             pass
     return unnoticed
