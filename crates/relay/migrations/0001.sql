@@ -1,4 +1,4 @@
--- One row: this life of the relay, and what all mailboxes have together.
+-- A single row: the relay's epoch and the totals over all mailboxes.
 CREATE TABLE relay (
     one INTEGER PRIMARY KEY CHECK (one = 1),
     epoch BLOB NOT NULL,
@@ -8,8 +8,8 @@ CREATE TABLE relay (
     next_row INTEGER NOT NULL
 ) STRICT;
 
--- `cursor`: the owner holds all up to this sequence.
--- `swept`: the bytes of all up to this sequence are gone.
+-- `cursor`: the owner has acknowledged everything up to this sequence.
+-- `swept`: the bytes of all envelopes up to this sequence are deleted.
 CREATE TABLE mailbox (
     id INTEGER PRIMARY KEY,
     key BLOB NOT NULL UNIQUE,
@@ -29,15 +29,15 @@ CREATE INDEX mailbox_unswept ON mailbox (id) WHERE swept < cursor;
 CREATE INDEX mailbox_empty ON mailbox (registered_until)
     WHERE stamped_count = 0 AND stranger_count = 0;
 
--- The bytes of envelopes, in the order in which they came: appending is cheap.
--- A row's number (`relay.next_row`) is never given again, because what is
--- remembered of a forgotten envelope still has it.
+-- Envelope bytes in order of arrival, because appending is cheap.
+-- A row's number (`relay.next_row`) is never reused, because the record of a
+-- deleted envelope still refers to it.
 CREATE TABLE content (
     row INTEGER PRIMARY KEY,
     bytes BLOB NOT NULL
 ) STRICT;
 
--- What is known of an envelope; small, so that a mailbox's queue lies together.
+-- Envelope metadata. Rows are small, so that a mailbox's queue is stored contiguously.
 -- `class`: 0 stamped, 1 stranger, 2 purged. `purge` and `tag`: the first eight
 -- bytes of its purge hash and of its id.
 CREATE TABLE envelope (

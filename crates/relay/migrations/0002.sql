@@ -1,4 +1,4 @@
--- The day on which a mailbox was registered first, counted from 1970: its quota grows from then on.
--- No more than the day, since a moment would tie the mailboxes of one person to one another. Those
--- that are there already are as old as any.
+-- The day on which a mailbox was first registered, counted from 1970. Its quota grows from then on.
+-- Only the day is stored, because an exact time would link one person's mailboxes to each other.
+-- Existing mailboxes get the maximum age.
 ALTER TABLE mailbox ADD COLUMN first_day INTEGER NOT NULL DEFAULT 0;

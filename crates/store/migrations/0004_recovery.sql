@@ -1,3 +1,3 @@
--- Rows of `contact` may say more at their end than those before (src/rows.rs): what is known
--- of a contact's recovery key. No table changes; the number tells an earlier program that it
--- would take such rows for damaged.
+-- Rows of `contact` may have additional trailing fields (src/rows.rs) with the contact's recovery
+-- key state. No table changes; the version number stops older programs, which would treat such
+-- rows as corrupt.
