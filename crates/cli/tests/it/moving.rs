@@ -81,7 +81,7 @@ fn a_backup_is_put_back_and_a_profile_moves_with_the_commands_of_the_page() {
     assert_eq!(texts(&bob), ["before", "since", "mine", "anew"]);
     assert_eq!(of_alice.stop(), Some(0));
 
-    let [pack, unpack, clean] = &commands("To another computer")[..] else { panic!() };
+    let [pack, unpack, clean] = &commands("Moving to another computer")[..] else { panic!() };
     type_in(&old, pack);
     let file = "torTalk-move.tar.gz";
     fs::copy(old.path().join(file), new.path().join(file)).unwrap();
