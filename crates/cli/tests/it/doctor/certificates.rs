@@ -69,9 +69,13 @@ fn each_fault_of_a_certificate_and_a_wrong_clock() {
     // It holds since yesterday.
     let good = known.certify("127.0.0.1", 29);
     let faults = [
-        ("certificate run out", Some(known.certify("127.0.0.1", -1)), "expired"),
+        ("certificate expired", Some(known.certify("127.0.0.1", -1)), "expired"),
         ("certificate for another name", Some(known.certify("relay.test", 29)), "other_name"),
-        ("certificate of nobody known", Some(stranger.certify("127.0.0.1", 29)), "unknown_issuer"),
+        (
+            "certificate from an unknown issuer",
+            Some(stranger.certify("127.0.0.1", 29)),
+            "unknown_issuer",
+        ),
         ("no TLS", None, "no_tls"),
     ];
     for (fault, tls, reason) in &faults {
@@ -87,7 +91,7 @@ fn each_fault_of_a_certificate_and_a_wrong_clock() {
         let lied = |arguments: &[&str]| lied_to(command(arguments), &liar, -100 * DAY_S);
         let mut node = Running::start(lied(&["run", "--json"]));
         assert_eq!(node.event("relay_down")["reason"], "clock");
-        let line = first_line("own clock wrong, by a certificate", &[("url", &url)]);
+        let line = first_line("clock wrong according to a certificate", &[("url", &url)]);
         says(&Outcome::of(lied(&["doctor"])), &line);
         assert_eq!(node.stop(), Some(0));
     }

@@ -13,7 +13,7 @@ fn firewall_drop_into_this_machine() {
     met_in_health(&alice, &bob);
     alice.host.filter("input", "tcp dport 45454 drop");
     let values = [("address", &*alice.host.ip()), ("port", "45454")];
-    let line = first_line("firewall drop, into this machine", &values);
+    let line = first_line("firewall drop, incoming", &values);
     alice.comes_to_say(&line);
     let _node = alice.start();
     alice.comes_to_say(&line);
@@ -30,7 +30,7 @@ fn firewall_drop_out_of_this_machine() {
     alice.host.filter("output", "oifname lan0 ip daddr 10.77.0.0/24 drop");
     alice.host.filter("output", "oifname lan0 ip6 daddr fe80::/64 drop");
     let _nodes = (alice.start(), bob.start());
-    let line = |ip: String| first_line("firewall drop, out of this machine", &[("address", &*ip)]);
+    let line = |ip: String| first_line("firewall drop, outgoing", &[("address", &*ip)]);
     alice.comes_to_say_one_of(&bob.host.ips().map(line));
     alice.host.let_through();
     alice.recovers();
@@ -46,7 +46,7 @@ fn firewall_drop_there_or_here() {
     let _nodes = (alice.start(), bob.start());
     let line = |ip: String| {
         let values = [("address", &*ip), ("port", "45454")];
-        first_line("firewall drop, there or here", &values)
+        first_line("firewall drop, on either side", &values)
     };
     alice.comes_to_say_one_of(&bob.host.ips().map(line));
     bob.host.let_through();

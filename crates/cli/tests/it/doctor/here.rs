@@ -15,7 +15,7 @@ const YEAR_S: i64 = 365 * 24 * 3600;
 
 #[test]
 fn port_taken() {
-    let Some(lan) = Lan::new("port taken") else { return };
+    let Some(lan) = Lan::new("port in use") else { return };
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings("[network]\ntcp_port = 47777\n");
@@ -24,14 +24,14 @@ fn port_taken() {
     fs::write(other.dir.join("settings.toml"), "[network]\ntcp_port = 47777\n").unwrap();
     let mut node = alice.host.start(&other);
     let by = format!("process {} (tortalk)", node.pid());
-    alice.comes_to_say(&first_line("port taken", &[("port", "47777"), ("process", &by)]));
+    alice.comes_to_say(&first_line("port in use", &[("port", "47777"), ("process", &by)]));
     assert_eq!(node.stop(), Some(0));
     alice.is_healthy();
 }
 
 #[test]
 fn a_year_off() {
-    let Some(lan) = Lan::new("clock a year off") else { return };
+    let Some(lan) = Lan::new("clock skew") else { return };
     let home = Home::new();
     let Some(liar) = liar(home.path()) else { return };
     let (alice, bob) = alice_and_bob(&home, &lan);
@@ -64,12 +64,12 @@ fn a_year_off() {
 
 fn one_year(way: &str) -> String {
     let values = [("span", "365 days"), ("way", way), ("whose", "Bob")];
-    first_line("clock a year off, with one witness", &values)
+    first_line("clock skew, with one peer", &values)
 }
 
 fn two_years(way: &str) -> String {
     let values = [("span", "365 days"), ("way", way), ("count", "2")];
-    first_line("clock a year off", &values)
+    first_line("clock skew", &values)
 }
 
 #[test]

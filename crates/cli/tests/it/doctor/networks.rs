@@ -68,7 +68,7 @@ fn no_interface() {
         "ip link add wg0 type veth peer name veth9; ip addr add 10.78.0.1/24 dev wg0; \
          ip link set wg0 up; ip link set veth9 up",
     );
-    alice.comes_to_say(&first_line("no interface but a tunnel", &[("interfaces", "veth9, wg0")]));
+    alice.comes_to_say(&first_line("only tunnel interfaces", &[("interfaces", "veth9, wg0")]));
     alice.host.plug_in();
     alice.recovers();
 }

@@ -50,7 +50,7 @@ fn no_tor_and_another_program_in_its_place() {
     let mut node = alice.start_with_tor("/nowhere/tor");
     let process = format!("process {} (tortalk)", taken.pid());
     let values = [("address", "127.0.0.1:9050"), ("process", &*process)];
-    alice.comes_to_say(&first_line("another program where Tor should be", &values));
+    alice.comes_to_say(&first_line("another program on Tor's port", &values));
     assert_eq!((node.stop(), taken.stop()), (Some(0), Some(0)));
 }
 
