@@ -35,3 +35,38 @@ pub(crate) enum Command {
     /// Start a new epoch, which tells clients that the data was restored from a backup
     Restored(Folder),
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::{Arg, CommandFactory as _};
+
+    use super::Arguments;
+
+    /// The cells `option`, `environment variable`, `value` and `default` of an option's row.
+    fn row_start(option: &Arg) -> String {
+        let name = option.get_long().expect("a long option");
+        let variable =
+            option.get_env().map_or("–".into(), |name| format!("`{}`", name.display()));
+        let value = match option.get_value_names() {
+            Some([value]) if option.get_action().takes_values() => format!("`{value}`"),
+            _ => "flag".to_owned(),
+        };
+        let default = match option.get_default_values() {
+            [default] => format!("`{}`", default.display()),
+            _ if option.is_required_set() => "required".to_owned(),
+            _ => "unset".to_owned(),
+        };
+        format!("| `--{name}` | {variable} | {value} | {default}")
+    }
+
+    #[test]
+    fn the_settings_reference_lists_every_option() {
+        let page = include_str!("../../../docs/settings.md");
+        let rows = page.lines().filter(|line| line.starts_with("| `--"));
+        let documented: Vec<_> =
+            rows.map(|row| row.rsplit_once(" | ").expect("a meaning").0).collect();
+        let command = Arguments::command();
+        let run = command.find_subcommand("run").expect("the run command");
+        assert_eq!(documented, run.get_arguments().map(row_start).collect::<Vec<_>>());
+    }
+}

@@ -23,6 +23,8 @@ mod edit;
 mod encoding;
 mod error;
 mod networks;
+#[cfg(test)]
+mod reference_tests;
 mod relays;
 mod settings;
 mod values;

@@ -1,0 +1,95 @@
+//! Compares `docs/json.md` with the code.
+//!
+//! Both sides are flattened to lines such as `send.to: string`, so a failure lists exactly the
+//! fields and values that differ. The code is read as source, because serde cannot enumerate the
+//! fields of tagged enums.
+
+mod page;
+mod source;
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+use tortalk_api::protocol::{RequestLine, Response};
+
+use crate::page::Page;
+use crate::source::Source;
+
+/// A flattened description of JSON types.
+type Lines = BTreeSet<String>;
+
+#[track_caller]
+fn assert_documented(code: &Lines, page: &Lines) {
+    assert!(!code.is_empty(), "nothing was found in the code");
+    let undocumented: Vec<_> = code.difference(page).collect();
+    let stale: Vec<_> = page.difference(code).collect();
+    assert!(
+        undocumented.is_empty() && stale.is_empty(),
+        "missing from docs/json.md: {undocumented:#?}\nonly in docs/json.md: {stale:#?}"
+    );
+}
+
+#[test]
+fn requests_are_documented() {
+    assert_documented(&Source::read("api").describe("Request"), &Page::read().requests());
+}
+
+#[test]
+fn events_are_documented() {
+    assert_documented(&Source::read("api").describe("NodeEvent"), &Page::read().events());
+}
+
+#[test]
+fn errors_and_delivery_states_are_documented() {
+    let (source, page) = (Source::read("api"), Page::read());
+    assert_documented(&source.describe("RequestError"), &page.describe("Error"));
+    assert_documented(&source.describe("DeliveryState"), &page.describe("Delivery state"));
+}
+
+/// Builds each request and its response from the page, and has the real parser pick the variant.
+#[test]
+fn each_request_has_the_documented_response() {
+    let (source, page) = (Source::read("api"), Page::read());
+    let mut variants = Lines::new();
+    for request in page.variants("Requests") {
+        let mut line = page.sample_object(&request.fields);
+        (line["id"], line["do"]) = (json!(1), json!(request.name));
+        let parsed = RequestLine::parse(line.to_string().as_bytes()).expect(request.name).request;
+        let sample: Value = page.sample(request.kind);
+        let response = Response::from_value(&parsed, sample.clone()).expect(request.name);
+        assert_eq!(json!(response), sample, "the response to {}", request.name);
+
+        let variant: String =
+            format!("{response:?}").chars().take_while(char::is_ascii_alphanumeric).collect();
+        let code = source.describe_variant("Response", &variant);
+        assert_documented(&code, &page.describe_type(request.kind));
+        variants.insert(variant);
+    }
+    assert_documented(&source.variant_names("Response"), &variants);
+}
+
+#[test]
+fn values_of_string_fields_are_documented() {
+    let (source, page) = (Source::read("engine"), Page::read());
+    assert_documented(&source.match_literals("accepted"), &page.values("Contact standing"));
+    // `no_room` is not stored evidence: the query appends it.
+    let mut kinds = source.match_literals("gave_up");
+    kinds.extend(source.literals().take("no_room"));
+    assert_documented(&kinds, &page.values("Evidence kind"));
+}
+
+#[test]
+fn command_output_is_documented() {
+    let (cli, page) = (Source::read("cli"), Page::read());
+    let commands = page.variants("Command fields");
+    let fields = commands.iter().flat_map(|command| &command.fields);
+    assert_documented(&cli.json_keys(), &fields.map(|field| field.name.to_owned()).collect());
+
+    let mut kinds = cli.match_literals("not_found");
+    // Success is never printed as an error.
+    kinds.remove("done");
+    assert_documented(&kinds, &page.values("Command error kind"));
+
+    assert_documented(&Source::read("client").describe("Finding"), &page.describe("Finding"));
+    assert_documented(&Source::read("node").describe("Issue"), &page.describe("Setting issue"));
+}

@@ -1,0 +1,64 @@
+//! Compares the node settings in `docs/settings.md` with the parser.
+
+use std::collections::BTreeSet;
+
+use crate::settings::KNOWN;
+use crate::{Settings, Visibility, relays};
+
+/// The rows of the table below a heading, without backticks around the cells.
+fn rows(heading: &str) -> Vec<Vec<&'static str>> {
+    let page = include_str!("../../../docs/settings.md");
+    let (_, section) = page.split_once(&format!("\n## {heading}\n")).expect(heading);
+    let lines = section.lines().take_while(|line| !line.starts_with('#'));
+    let rows = lines.filter(|line| line.starts_with("| `"));
+    rows.map(|row| row.split('|').skip(1).map(|cell| cell.trim().trim_matches('`')).collect())
+        .collect()
+}
+
+#[test]
+fn every_key_is_documented() {
+    let known =
+        KNOWN.iter().flat_map(|(table, keys)| keys.iter().map(move |key| format!("{table}.{key}")));
+    let documented = rows("Node settings").into_iter().map(|row| row[0].to_owned());
+    assert_eq!(documented.collect::<BTreeSet<_>>(), known.collect());
+
+    let documented: Vec<_> = rows("Relays").iter().map(|row| row[0]).collect();
+    assert_eq!(documented, relays::KEYS);
+}
+
+#[test]
+fn documented_defaults_are_the_real_ones() {
+    let relay = "[[relays]]\nurl = \"https://relay.example\"\n";
+    for (heading, base) in [("Node settings", ""), ("Relays", relay)] {
+        let defaults = Settings::parse(base).expect("valid settings");
+        for row in rows(heading) {
+            let (key, default) = (row[0], row[2]);
+            match default {
+                "required" => assert!(Settings::parse("[[relays]]\n").is_err(), "{key}"),
+                "unset" => {
+                    let field = key.rsplit_once('.').map_or(key, |(_, field)| field);
+                    assert!(format!("{defaults:?}").contains(&format!(" {field}: None")), "{key}");
+                }
+                _ => {
+                    let parsed = Settings::parse(&format!("{base}{key} = {default}\n"));
+                    assert_eq!(parsed.expect(key), defaults, "{key}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_visibility_is_documented() {
+    // A new variant does not compile until it has a position in the table.
+    let position = |visibility| match visibility {
+        Visibility::Everyone => 0,
+        Visibility::Contacts => 1,
+        Visibility::Nobody => 2,
+    };
+    let positions = rows("Visibility").into_iter().map(|row| {
+        let settings = Settings::parse(&format!("network.visibility = {}\n", row[0]));
+        position(settings.expect(row[0]).network.visibility)
+    });
+    assert_eq!(positions.collect::<Vec<_>>(), [0, 1, 2]);
+}
