@@ -45,23 +45,24 @@ fn opening(journey: &Journey) -> String {
     format!(
         "# One message through every layer
 
-Alice writes to Bob. Both are on one network, and each has accepted the other. This page shows
-the bytes that come to be, from the text to the word *delivered* on Alice's screen: what each
-layer adds, and what it is for. The [specification](../spec/README.md) is what counts; each step
-names its place there.
+Alice sends a message to Bob. They are on the same network and have accepted each other as
+contacts. This page follows the bytes from the text to the *delivered* state on Alice's screen,
+and explains what each layer adds and why. The [specification](../spec/README.md) is
+authoritative, and each step links to it.
 
-The bytes are real. `cargo xtask tour` makes this page with the same crates that the programs use,
-from keys and random bytes that are fixed, so that it is the same each time; `cargo xtask tour
---check` fails when the code makes something else. **The keys are public: use them for nothing.**
+The bytes are real. `cargo xtask tour` generates this page with the production crates, using
+fixed keys and randomness so that the output is reproducible. `cargo xtask tour --check` fails if
+the page is out of date. **These keys are public: never use them for anything else.**
 
 | person | identity key | mailbox key | `key_id` of the sealing key |
 |---|---|---|---|
 {rows}
-An identity key *is* the person. A mailbox key is the only name that an envelope shows. Messages
-are sealed to the sealing key, which changes every week. Alice has Bob's three keys from his card
-([identity.md, section 6](../spec/identity.md#6-card)).
+The identity key identifies the person. The mailbox key is the only address that an envelope
+reveals. Messages are sealed to the sealing key, which rotates every week. Alice has all three of
+Bob's keys from his card ([identity.md, section 6](../spec/identity.md#6-card)).
 
-Integers are big-endian. In the drawings the first column is an offset; long fields are cut.
+Integers are big-endian. In the hex dumps, the first column is the offset and long fields are
+truncated.
 
 ## 1. The text
 
@@ -69,7 +70,7 @@ Integers are big-endian. In the drawings the first column is an offset; long fie
 {TEXT}
 ```
 
-{} bytes of UTF-8. That is the whole body of a message of type 1
+These {} bytes of UTF-8 are the whole body of a message of type 1
 ([seal.md, section 1](../spec/seal.md#1-objects)).
 ",
         TEXT.len()
@@ -83,12 +84,12 @@ fn draw_signed(message: &SignedMessage, of: &str, body: &str) -> String {
     Dump::new(message.bytes())
         .is(&[1], "layout: 1")
         .is(&[0], "audience_kind: a person")
-        .is(fields.audience.as_bytes(), "audience: whom it is for")
+        .is(fields.audience.as_bytes(), "audience: the recipient")
         .is(fields.sender.as_bytes(), &format!("sender: {of}"))
-        .is(fields.device_id.as_bytes(), "device_id: the writer's device")
+        .is(fields.device_id.as_bytes(), "device_id: the sender's device")
         .is(fields.nonce.as_bytes(), "nonce: random")
         .is(&fields.sent_at.0.to_be_bytes(), &format!("sent_at: {} ms", fields.sent_at.0))
-        .is(fields.chain_id.as_bytes(), "chain_id: the sequence it is part of")
+        .is(fields.chain_id.as_bytes(), "chain_id: the message sequence")
         .is(&fields.counter.to_be_bytes(), &format!("counter: {}", fields.counter))
         .is(&fields.body.body_type().0.to_be_bytes(), "body_type")
         .field(len, body)
@@ -100,23 +101,23 @@ fn signed(journey: &Journey) -> String {
     format!(
         "## 2. Signed bytes
 
-Alice's node puts the text into a drawn layout and signs it
+Alice's node puts the text into a specified byte layout and signs it
 ([seal.md, section 1](../spec/seal.md#1-objects), SEA-07 to SEA-10):
 
 {}
-The *audience* is part of what is signed. Without it Bob could seal Alice's words again, to Carol,
-as if Alice had written to her. `sent_at` is only what Alice's clock claims. With the chain and its
-counter Bob notices that a message is missing.
+The *audience* is signed too. Otherwise Bob could reseal Alice's message to Carol, as if Alice
+had written to her. `sent_at` comes from Alice's clock and is not verified. The chain and its
+counter let Bob detect a missing message.
 
-From these bytes follow three values that travel nowhere as they are, or inside the seal only:
+Three values are derived from these bytes. None of them is ever sent outside a seal:
 
 | value | bytes |
 |---|---|
-| signature of the label `sign/message` and the signed bytes | `{}` |
-| `message_id`: the name of the message, for ever | `{}` |
-| `signed_hash`: what a receipt has to name as well | `{}` |
+| signature over the label `sign/message` and the signed bytes | `{}` |
+| `message_id`: the message's permanent id | `{}` |
+| `signed_hash`: a receipt must include it with the id | `{}` |
 
-The three are stored with the message before anything is sent. Alice's program shows **{}**.
+All three are stored with the message before anything is sent. The state is now **{}**.
 ",
         draw_signed(message, "Alice", "body: the text"),
         hex(message.signature().as_bytes()),
@@ -136,22 +137,22 @@ fn plaintext(journey: &Journey) -> String {
     let padding = sealed.envelope.sealed().len() - 1_120 - 16 - bytes.len();
     bytes.resize(bytes.len() + padding, 0);
     let drawing = Dump::new(&bytes)
-        .field(32, "purge_key: random for this sealing")
+        .field(32, "purge_key: random for each envelope")
         .field(4, &format!("length: {len}"))
         .is(message.bytes(), "signed: step 2")
         .is(message.signature().as_bytes(), "signature: Alice's")
         .field(padding, "padding: zeros up to the bucket")
         .finish();
     format!(
-        "## 3. What goes into the seal
+        "## 3. The plaintext
 
-Before sealing, the message is padded to the smallest of nine sizes that holds it
+Before sealing, the message is padded to the smallest of nine size buckets that fits
 ([seal.md, section 1](../spec/seal.md#1-objects), SEA-03 and SEA-06): here {} bytes.
 
 {drawing}
-So an onlooker learns a size class and not the length: whatever has up to {} bytes of text looks
-the same. Whoever can show the *purge key* may have the envelope forgotten; until it is opened only
-Alice has it.
+An observer therefore learns only the bucket: all texts of up to {} bytes look the same. Anyone
+who presents the *purge key* can have the envelope deleted. Until the envelope is opened, only
+Alice knows that key.
 ",
         bytes.len(),
         bytes.len() - 100 - 116,
@@ -165,8 +166,8 @@ fn draw_envelope(envelope: &Envelope) -> String {
     Dump::new(envelope.as_bytes())
         .is(&[1], "layout: 1")
         .is(&header.suite.to_be_bytes(), "suite: 1")
-        .is(header.mailbox.as_bytes(), "mailbox: whose it is")
-        .is(header.key_id.as_bytes(), "key_id: which key opens it")
+        .is(header.mailbox.as_bytes(), "mailbox: the recipient's")
+        .is(header.key_id.as_bytes(), "key_id: the sealing key")
         .is(&header.expires_at.0.to_be_bytes(), "expires_at: a whole hour")
         .is(header.purge_hash.as_bytes(), "purge_hash: of the purge key")
         .is(&[0, 0], "ext_len: 0")
@@ -183,22 +184,23 @@ fn envelope(journey: &Journey) -> String {
     format!(
         "## 4. The envelope
 
-The seal is HPKE with a key exchange that is classical and post-quantum at once: whoever records
-this today has to break both. Its `info` is the label `seal` and the envelope's header, so that
-nobody can put the sealed part behind another header (SEA-01, SEA-02). The result is the one thing
-that is carried, stored and forwarded ([envelope.md, section 1](../spec/envelope.md#1-objects)):
+Sealing is HPKE with a hybrid classical and post-quantum key exchange, so an attacker who records
+the envelope must break both. HPKE's `info` is the label `seal` followed by the envelope's
+header, which binds the ciphertext to that header (SEA-01, SEA-02). The resulting envelope is the
+only object that is stored and forwarded
+([envelope.md, section 1](../spec/envelope.md#1-objects)):
 
 {}
-Nothing here names Alice, and Bob only by a mailbox key. `expires_at` is rounded up to the hour.
-`envelope_id` is no field: everybody computes it from all {} bytes (ENV-07), so nobody can claim
-it for something else.
+Nothing here identifies Alice, and Bob appears only as a mailbox key. `expires_at` is rounded up
+to the hour. `envelope_id` is not a field: every node computes it from all {} bytes (ENV-07), so
+it cannot be claimed for different content.
 
 ```text
 envelope_id  {}
 ```
 
-Sealed once more, the same message would give another envelope with another id, and the same
-`message_id`: Bob shows it once (GSP-27).
+Resealing the message would produce a different envelope with a different id, but the same
+`message_id`, so Bob would still show it only once (GSP-27).
 ",
         draw_envelope(envelope),
         grouped(envelope.as_bytes().len()),
@@ -216,26 +218,28 @@ fn link(journey: &Journey) -> String {
     let second_drawing = Dump::new(second)
         .field(2, "length")
         .field(32, "e: Bob's share")
-        .field(3, "payload: encrypted already")
+        .field(3, "payload: already encrypted")
         .field(16, "tag")
         .finish();
     format!(
         "## 5. A link
 
-Bob's node was found by a beacon, which says no more than \"somebody speaks torTalk at this
-port\" ([discovery.md](../spec/discovery.md)). Alice's node dials. A Noise handshake without any
-long-lived key comes first ([link.md, sections 1 and 2](../spec/link.md#1-objects), LNK-01):
+Alice's node discovers Bob's through a beacon, which reveals only that a torTalk node is
+listening on a port ([discovery.md](../spec/discovery.md)). She dials, and the nodes run a Noise
+handshake with only ephemeral keys ([link.md, sections 1 and 2](../spec/link.md#1-objects),
+LNK-01):
 
 {first_drawing}
 {second_drawing}
-From here on everything is encrypted. Now each end proves who it is with a signature over this
-handshake: Alice first, in a record of {} bytes, then Bob, if he lets her in, in one of {} bytes
-(LNK-02, LNK-08, LNK-09). Somebody who only listens learns neither of the two names; somebody in
-the middle would have two handshakes, and no signature that fits both.
+Everything after this is encrypted. Each end now proves its identity by signing the handshake:
+first Alice, in a record of {} bytes, and then Bob, if he admits her, in one of {} bytes (LNK-02,
+LNK-08, LNK-09). A passive eavesdropper learns neither identity. A man in the middle would have
+two different handshakes, and no signature is valid for both.
 
-Not shown here: `Hello`, the proofs of mailboxes, and Bob's `Pull`, by which he says that he is
-ready ([gossip.md, sections 3 and 4](../spec/gossip.md#3-initial-exchange)). Without the
-proof of Bob's mailbox Alice would hand him nothing for it (GSP-35): a card cannot divert mail.
+This page omits `Hello`, the mailbox proofs, and the `Pull` with which Bob signals that he is
+ready ([gossip.md, sections 3 and 4](../spec/gossip.md#3-initial-exchange)). Alice hands over
+nothing for a mailbox until Bob has proved that he owns it (GSP-35), so a card cannot divert
+messages.
 ",
         third.len(),
         fourth.len(),
@@ -249,7 +253,7 @@ fn frame(journey: &Journey) -> String {
         .field(4, &format!("length: {} of type and body", grouped(bytes.len() - 4)))
         .is(&[0x80, 0x22], "type: Msg")
         .is(&[0x1a], "body: field 3, bytes")
-        .field(bytes.len() - 7 - envelope.len(), "body: their number, a varint")
+        .field(bytes.len() - 7 - envelope.len(), "body: its length, a varint")
         .is(envelope, "body: envelope, step 4")
         .finish();
     format!(
@@ -260,10 +264,10 @@ On the link the envelope travels in a frame of type `Msg`
 [gossip.md, section 4](../spec/gossip.md#4-envelope-transfer)):
 
 {drawing}
-The body is protobuf. Two fields stand beside the envelope and are left out here, as protobuf
-leaves out what is empty: `ttl` (how far it may spread) is 0 and `stamp` (which shows a relay
-that a contact sent it) is empty, for this is the recipient itself (GSP-18). What is signed or
-hashed is never protobuf, but bytes that it carries.
+The body is protobuf, which omits empty fields. Two fields are empty here because the peer is the
+recipient (GSP-18): `ttl`, which limits how far the envelope may spread, and `stamp`, which
+proves to a relay that a contact sent it. Signatures and hashes never cover a protobuf encoding,
+only the bytes that it carries.
 "
     )
 }
@@ -278,15 +282,15 @@ fn record(journey: &Journey) -> String {
         .field(16, "tag")
         .finish();
     format!(
-        "## 7. The record: what is on the wire
+        "## 7. The record on the wire
 
-The stream of frames is cut into records, and each is encrypted with the key of its direction and
-its number ([link.md, section 1](../spec/link.md#1-objects)). This is what an onlooker on the
-network sees of the message:
+The stream of frames is split into records. Each is encrypted with the key for its direction and
+its sequence number ([link.md, section 1](../spec/link.md#1-objects)). This is all that a network
+observer sees of the message:
 
 {drawing}
-A record that is changed, repeated, left out or out of order ends the link. Records and frames need
-not begin together; a frame larger than a record goes on in the next.
+A modified, replayed, dropped or reordered record closes the link. Frame and record boundaries
+are independent, so a frame that is larger than a record continues in the next one.
 "
     )
 }
@@ -294,20 +298,20 @@ not begin together; a frame larger than a record goes on in the next.
 fn arrival(journey: &Journey) -> String {
     let opened = &journey.opened;
     format!(
-        "## 8. At Bob's end
+        "## 8. Receiving
 
-Bob's node takes the layers off again and believes nothing on the way:
+Bob's node removes the layers in turn and validates each one:
 
-1. The record decrypts, the frame is a known one and within its limits (link.md, section 4).
-2. The bytes are an envelope, of a known layout and suite; its id is computed anew (envelope.md,
+1. The record decrypts, and the frame has a known type and is within its limits (link.md,
    section 4).
-3. It was not dealt with before, and `key_id` names a key that Bob holds (gossip.md, section 6).
-4. It opens; the purge key inside is the one that the header commits to; the padding is zeros and no
-   longer than needed (SEA-18 to SEA-22).
-5. The audience is Bob, and the signature is that of the sender (SEA-25, SEA-27).
-6. The sender is an accepted contact (GSP-26), and `{}…` was never stored before (GSP-27).
+2. The envelope has a known layout and suite. Its id is recomputed (envelope.md, section 4).
+3. The envelope is not a duplicate, and `key_id` names one of Bob's keys (gossip.md, section 6).
+4. It decrypts, the purge key matches the hash in the header, and the padding is all zeros and
+   minimal (SEA-18 to SEA-22).
+5. The audience is Bob, and the sender's signature is valid (SEA-25, SEA-27).
+6. The sender is an accepted contact (GSP-26), and the message `{}…` is new (GSP-27).
 
-Then the message is written to disk, and the disk is waited for. Only after that does Bob see:
+The node then commits the message to disk. Only after the commit is durable does Bob see:
 
 ```text
 {TEXT}
@@ -324,19 +328,19 @@ fn ack(journey: &Journey) -> String {
         .field(4, "length")
         .is(&[0x80, 0x24], "type: Ack")
         .is(&[0x0a, 32], "body: field 1, 32 bytes")
-        .is(ack.id.as_bytes(), "body: id, the envelope's")
-        .is(&[0x10], "body: field 2, a number")
+        .is(ack.id.as_bytes(), "body: the envelope's id")
+        .is(&[0x10], "body: field 2, a varint")
         .is(&[1], "body: result, STORED")
-        .is(&[0x28], "body: field 5, a number")
+        .is(&[0x28], "body: field 5, a varint")
         .field(bytes.len() - 43, &format!("body: now, {}", TAKEN_AT.0))
         .finish();
     format!(
         "## 9. The acknowledgement
 
 {drawing}
-It goes out in a record of {} bytes. An `Ack` with `STORED` means: it is on my disk (GSP-28). Alice
-stores it as evidence, and her program shows **{}**. That is what is known so far: *a peer* has
-the envelope. Had it been a carrier in place of Bob, the word would be the same.
+It is sent in a record of {} bytes. An `Ack` with `STORED` means that the envelope is on the
+peer's disk (GSP-28). Alice stores it as evidence, and the state becomes **{}**. So far she knows
+only that *a peer* has the envelope. The state would be the same if that peer were a carrier.
 ",
         journey.ack_record.len(),
         journey.states[1].word(),
@@ -354,22 +358,21 @@ fn receipt(journey: &Journey) -> String {
     format!(
         "## 10. The receipt
 
-Only Bob can say that Bob has it. His node writes a message of its own, of body type 2
-([delivery.md, sections 2 and 3](../spec/delivery.md#2-sending-receipts)). Its
-body:
+Only Bob can confirm delivery. His node sends a message of body type 2
+([delivery.md, sections 2 and 3](../spec/delivery.md#2-sending-receipts)), with this body:
 
 {body}
-The signed bytes around it are like those of step 2, from Bob to Alice, {} bytes in all; nobody
-sees a receipt, so its chain and counter are zeros (SEA-14). It is signed, sealed to Alice's key,
-and travels as an envelope of {} bytes in a record of {} bytes: to everybody in between it is an
-envelope like any other of its size. The hash says that Bob has exactly these words, not only
-something of that name.
+The signed bytes have the layout of step 2, from Bob to Alice, and total {} bytes. Receipts are
+not displayed, so the chain and counter are zero (SEA-14). The receipt is signed, sealed to
+Alice's key, and sent as an envelope of {} bytes in a record of {} bytes. To intermediaries it
+looks like any other envelope of its size. The hash confirms that Bob has exactly this content,
+and not just a message with the same id.
 
-Alice's node opens it, finds its own message by both values, and stores the receipt as evidence.
-Now her program shows **{}**. Bob's signature stays as the proof.
+Alice's node opens the receipt, matches both values to her message, and stores it as evidence.
+The state becomes **{}**, and Bob's signature is kept as proof.
 
-If carriers or a relay hold copies of the envelope, they are shown the purge key of step 3, which
-hashes to what their copy's header says, and forget it
+Any carrier or relay that holds a copy of the envelope is then sent the purge key from step 3. It
+checks the key against the hash in the header and deletes its copy
 ([carrying.md, section 6](../spec/carrying.md#6-purging)).
 ",
         grouped(receipt.bytes().len()),
