@@ -114,9 +114,12 @@ pub const REQUEST_RETRY_AFTER_S: u32 = 3600;
 pub const REQUEST_AGAIN_AFTER: Duration = Duration::from_secs(60);
 /// Receipts for requests of one stranger that are held at a time.
 pub const REQUEST_RECEIPTS_MAX: usize = 4;
-/// A contact who has taken another identity is followed to the next one after this time: each
-/// leaves one behind that is refused for ever.
+/// Interval at which a contact regains one identity change. Changes are rate-limited because each
+/// leaves a permanent tombstone.
 pub const PLACE_TAKEN_AGAIN_AFTER: Duration = Duration::from_secs(3600);
+/// Identity changes accepted from one contact in quick succession. More than one, because a user
+/// who replaces a stolen key may have to do it again at once.
+pub const IDENTITY_CHANGES_BURST: u32 = 8;
 /// A request that nobody decided on is forgotten after this time; a declined one
 /// is known for as long.
 pub const REQUEST_KEPT: Duration = RESEAL_FOR;

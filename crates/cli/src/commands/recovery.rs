@@ -122,7 +122,6 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
         "Now start torTalk as usual, for example with `tortalk run`. Your contacts will then",
     )?;
     out.line("be notified, and will reject anyone who uses the old key.")?;
-    out.line("A contact accepts at most one new key from you per hour.")?;
     out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
 }
 

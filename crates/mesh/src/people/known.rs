@@ -3,7 +3,9 @@
 use core::time::Duration;
 
 use tortalk_keys::card::Card;
-use tortalk_model::limits::{CONTACT_BYTES_PER_DAY, PLACE_TAKEN_AGAIN_AFTER};
+use tortalk_model::limits::{
+    CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
+};
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
 
 use crate::budget::Budget;
@@ -38,8 +40,8 @@ pub(crate) struct Known {
     pub(crate) too_much_shown: bool,
     /// Somebody else says, too, that they have taken this identity's place.
     pub(crate) claimed_again: bool,
-    /// When this identity took an earlier one's place, in this run.
-    pub(crate) moved_at: Option<MonoMillis>,
+    /// Rate limit on identity changes in this run. A successor inherits it.
+    pub(crate) identity_changes: Budget,
 }
 
 impl Known {
@@ -67,7 +69,10 @@ impl Known {
             allowance: Budget::per(DAY, CONTACT_BYTES_PER_DAY),
             too_much_shown: false,
             claimed_again: false,
-            moved_at: None,
+            identity_changes: Budget::per(
+                PLACE_TAKEN_AGAIN_AFTER * IDENTITY_CHANGES_BURST,
+                IDENTITY_CHANGES_BURST.into(),
+            ),
         };
         // Whoever was a contact before these hashes were kept has shown one all the same.
         if let Some(card) = &card {
@@ -114,12 +119,6 @@ impl Known {
         }
         *hash = card.recovery();
         hash.is_some()
-    }
-
-    /// Whether this identity has taken another one's place so lately that it is not followed to
-    /// the next.
-    pub(crate) fn has_just_moved(&self, now: Now) -> bool {
-        self.moved_at.is_some_and(|at| now.mono < at + PLACE_TAKEN_AGAIN_AFTER)
     }
 }
 

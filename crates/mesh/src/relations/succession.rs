@@ -41,18 +41,20 @@ impl Mesh {
             return Ok(());
         }
         // The latest first: who has followed them so far goes on from there.
-        for statement in card.earlier().iter().rev() {
+        let statements = card.earlier();
+        for (index, statement) in statements.iter().enumerate().rev() {
             let from = statement.identity;
             let Some(known) = self.people.get_mut(&from) else { continue };
             let ended = known.contact.recovery.ended;
             let followed = |heir: Heir| ended == Some(Ended::Moved(heir.identity));
-            if statement.heir.is_some_and(followed) {
+            // A contact who missed a change was followed straight to a later successor.
+            if statements[index..].iter().filter_map(|later| later.heir).any(followed) {
                 continue;
             }
             let Some(hash) = known.contact.recovery.hash else { continue };
             let Some(recovery) = card.takes_place_of(&from, &hash) else { continue };
             let Some(ended) = ended else {
-                if known.has_just_moved(step.now) {
+                if !known.identity_changes.take(step.now.mono) {
                     return Ok(());
                 }
                 return self.take_place(step, from, (heir, recovery), Some(card));
@@ -83,13 +85,15 @@ impl Mesh {
     /// Their own card may say that its identity is over.
     fn follow_end<R: Read>(&mut self, step: &mut Step<'_, R>, card: &Card) -> Result<(), R::Error> {
         let identity = card.identity();
-        let known =
-            self.people.get(&identity).filter(|known| known.contact.recovery.ended.is_none());
-        let Some(known) = known.filter(|known| !known.has_just_moved(step.now)) else {
+        let known = self.people.get_mut(&identity);
+        let Some(known) = known.filter(|known| known.contact.recovery.ended.is_none()) else {
             return Ok(());
         };
         let Some(hash) = known.contact.recovery.hash else { return Ok(()) };
         let Some(end) = card.end().filter(|end| end.holds(&hash)) else { return Ok(()) };
+        if !known.identity_changes.take(step.now.mono) {
+            return Ok(());
+        }
         match end.heir.filter(|heir| !self.people.is_blocked(&heir.identity)) {
             Some(heir) if heir.identity == self.me() => Ok(()),
             Some(heir) => self.take_place(step, identity, (heir.identity, heir.recovery), None),
@@ -123,6 +127,10 @@ impl Mesh {
         let Some(old) = self.people.remove(&from) else { return Ok(()) };
         let added = self.people.remove(&heir);
         let Contact { name, standing, added_at, .. } = old.contact;
+        // The swap would leave the successor's pending request stored under the dead identity.
+        if self.people.request_of(&heir).is_some() {
+            step.write(Write::DropRequest(heir));
+        }
         step.write(Write::TakePlace { heir, of: from });
         step.write(Write::ForgetHandedOver { peer: heir });
 
@@ -133,9 +141,8 @@ impl Mesh {
             added.map_or((None, None), |added| (added.contact.invite, added.intro_card));
         contact.invite = invite;
         step.write(Write::PutContact(Box::new(contact.clone())));
-        let moved_at = Some(step.now.mono);
         let mut known = Known::new(contact);
-        (known.intro_card, known.moved_at) = (intro_card, moved_at);
+        (known.intro_card, known.identity_changes) = (intro_card, old.identity_changes);
         self.people.insert(heir, known);
 
         if standing == Standing::Accepted {

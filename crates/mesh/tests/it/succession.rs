@@ -10,6 +10,7 @@ use tortalk_mesh::{
     SealingKey, Standing,
 };
 use tortalk_model::entropy::Entropy as _;
+use tortalk_model::limits::IDENTITY_CHANGES_BURST;
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_seal::{Body, SealingSecret};
 use tortalk_store::Rows;
@@ -344,24 +345,48 @@ fn who_was_away_for_two_moves_follows_both() {
     let now = world.identity(0);
     assert_eq!(contact(&world, 1, &now).name, "person 0");
     assert_eq!(contact(&world, 1, &now).recovery.hash, own(3).hash);
+    world.cut_all();
+    world.restart(1);
+    world.connect(0, 1);
+    world.run();
+    assert_eq!(told(&world, 1, |event| matches!(event, Event::PlaceClaimed { .. })), 0);
 }
 
-/// Each move leaves an identity that is refused for ever, so nobody makes a thousand of them.
-// req: REQ-40
-#[test]
-fn a_contact_is_followed_once_an_hour() {
+/// Alice changes her identity as often as the rate limit allows, and then once more.
+fn friends_past_the_rate_limit() -> World {
     let mut world = friends();
-    for paper_of in [1, 2] {
+    let burst = u8::try_from(IDENTITY_CHANGES_BURST).expect("a small number");
+    for paper_of in 1..=burst + 1 {
         move_on(&mut world, 0, paper_of);
         world.connect(0, 1);
         world.run();
+        let followed = world.people[1].mesh.contact(&world.identity(0)).is_some();
+        assert_eq!(followed, paper_of <= burst, "change {paper_of}");
     }
-    let now = world.identity(0);
-    assert!(world.people[1].mesh.contact(&now).is_none());
     world.cut_all();
+    world
+}
+
+// req: REQ-40
+#[test]
+fn identity_changes_are_rate_limited_after_a_burst() {
+    let mut world = friends_past_the_rate_limit();
     world.advance(HOUR);
     world.connect(0, 1);
     world.run();
-    assert_eq!(contact(&world, 1, &now).name, "person 0");
+    assert_eq!(contact(&world, 1, &world.identity(0)).name, "person 0");
+    assert_eq!(world.people[1].mesh.requests().count(), 0);
+}
+
+#[test]
+fn following_a_successor_leaves_no_request_under_the_old_identity() {
+    let mut world = friends_past_the_rate_limit();
+    assert_eq!(world.people[1].mesh.requests().count(), 1);
+    // The first start follows the request's card; the second reads what the first stored.
+    for _ in 0..2 {
+        world.restart(1);
+        world.run();
+    }
+    assert_eq!(contact(&world, 1, &world.identity(0)).name, "person 0");
     assert_eq!(world.people[1].mesh.requests().count(), 0);
 }
