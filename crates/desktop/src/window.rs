@@ -95,6 +95,8 @@ fn show_profile(
     // An unconfirmed recovery sheet must not be replaced by another dialog.
     if state.dialog != Some(Dialog::Sheet) {
         keys(ui, scene, out);
+    } else if state.can_lock() && ui.input_mut(|input| input.consume_shortcut(&LOCK)) {
+        out.push(Action::Lock);
     }
     if !matches!(state.page, Page::Hello(_)) {
         memory.people.leave();
@@ -161,6 +163,9 @@ pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl Fn
     });
 }
 
+/// Shortcut for "Lock now". It also works while the recovery sheet is open.
+const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L);
+
 /// Keys that hold everywhere.
 fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     let pressed = |modifiers, key| {
@@ -176,7 +181,7 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     if pressed(Modifiers::COMMAND, Key::Comma) {
         out.push(Action::Go(Page::Settings));
     }
-    if pressed(Modifiers::COMMAND, Key::L) {
+    if pressed(LOCK.modifiers, LOCK.logical_key) {
         if scene.state.can_lock() {
             out.push(Action::Lock);
         } else {

@@ -399,6 +399,7 @@ impl State {
         orders
             .extend(senders.map(|person| person.id.clone()).chain(requesters).map(Order::Withdraw));
         orders.extend(self.after_saving_notes(Order::Lock));
+        orders.push(Order::Machine(Machine::DiscardSheet));
         *self = Self {
             stage: Stage::Locked { busy: false, wrong: false },
             folder: self.folder.take(),
@@ -406,6 +407,7 @@ impl State {
             prefs: std::mem::take(&mut self.prefs),
             autostart: self.autostart,
             looking: self.looking,
+            recovery: self.recovery.after_lock(),
             ..Self::default()
         };
         orders

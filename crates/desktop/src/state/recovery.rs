@@ -56,6 +56,14 @@ pub enum Recover {
     },
 }
 
+impl Recovery {
+    /// The state after locking, which cancels an open sheet and so voids any copies of it.
+    pub(super) fn after_lock(&self) -> Self {
+        let is_void = self.sheet.is_some() && self.is_exported;
+        Self { outcome: is_void.then_some(Outcome::SheetVoid), ..Self::default() }
+    }
+}
+
 impl State {
     pub(super) fn recover(&mut self, what: Recover) -> Vec<Order> {
         self.drop_notice(&About::Page);

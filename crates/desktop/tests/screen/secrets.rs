@@ -47,6 +47,16 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     desktop.set_selection(Selection::Clipboard, "tin kettle moon\r\n");
     app.key("ctrl+v Return");
     app.wait_for("Draft: half a thought");
+
+    // Locking cancels an open recovery sheet.
+    app.click("Settings");
+    app.click("Create");
+    app.click("Copy");
+    app.key("ctrl+l");
+    app.wait_for_focus("Passphrase");
+    app.type_text("tin kettle moon\n");
+    app.wait_for("The recovery sheet that you cancelled is not valid.");
+    assert_eq!(alice.status().recovery, Some(false));
 }
 
 #[test]
