@@ -222,7 +222,7 @@ fn everything_that_is_known_is_shown_and_moves_no_cursor() {
          Tor         working, at 127.0.0.1:9050\n\
          relay       https://relay.example:8443 through Tor\n\
          relay       http://a.onion:80 not connected; through Tor, with both ends hidden\n\
-         person      Bob\u{fffd}[2J over the local network\n\
+         person      Bob\u{fffd}[2J on this computer or the local network\n\
          contacts    can reach you only through relays, because this Tor does not let torTalk \
          create an onion service\n\
          network     wlan0 (00:11:22:33:44:55) is trusted\n\

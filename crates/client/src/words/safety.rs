@@ -136,7 +136,7 @@ pub fn way(line: &WayLine) -> String {
     let way = match (line.way, line.what) {
         (Way::Onion, _) => "through Tor, with both ends hidden",
         (Way::Tor, _) => "through Tor",
-        (Way::Network, _) => "over the local network",
+        (Way::Network, _) => "on this computer or the local network",
         (Way::Direct, WayTo::Relay) => "over the open internet: it sees your IP address",
         (Way::Direct, _) => "over the open internet: they see your IP address",
         _ => "over a route that this version does not recognise",

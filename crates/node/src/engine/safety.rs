@@ -37,7 +37,8 @@ impl NodeDriver {
                 ServiceState::Announcing => OnionServiceState::Announcing,
                 ServiceState::Up { .. } => OnionServiceState::Up,
             },
-            last_error: shown.last_error,
+            // A Tor error says nothing about a node that does not use Tor now.
+            last_error: shown.last_error.filter(|_| shown.on || shown.tor != State::Off),
         }
     }
 

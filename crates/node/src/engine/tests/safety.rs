@@ -104,6 +104,9 @@ fn nothing_that_fails_switches_safety_off() {
         assert!(bench.safety(Request::Safety).on);
         assert!(outlet.wanted.borrow().on && bench.says_in_the_file());
     }
+    assert!(bench.safety(Request::Safety).last_error.is_some());
+    outlet.shown.send_modify(|shown| shown.on = false);
+    assert_eq!(bench.safety(Request::Safety).last_error, None);
 }
 
 // req: TOR-26
