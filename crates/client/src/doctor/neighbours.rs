@@ -121,13 +121,11 @@ impl Around<'_> {
     fn tell_of_unreached(&self, tried: Vec<Option<Tried>>, found: &mut Findings) -> bool {
         let tried: Vec<Tried> = tried.into_iter().flatten().collect();
         let mut silent: BTreeMap<String, Vec<SocketAddr>> = BTreeMap::new();
-        let mut said = false;
         for Tried { address, reach } in &tried {
             let (ip, port) = (address.ip().to_string(), address.port());
             let interface = self.interface_of(address);
-            said = true;
             match reach {
-                Reach::Connected => said = false,
+                Reach::Connected => {}
                 Reach::Refused => {
                     let said = says!(
                         "neighbour-refuses",
@@ -190,7 +188,7 @@ impl Around<'_> {
                 found.wrong(Check::Neighbours, said);
             }
         }
-        said
+        tried.iter().any(|tried| tried.reach != Reach::Connected)
     }
 
     /// Whether somebody is linked of whom no beacon came where none came at all.
