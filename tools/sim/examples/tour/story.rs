@@ -339,8 +339,8 @@ fn ack(journey: &Journey) -> String {
 
 {drawing}
 It is sent in a record of {} bytes. An `Ack` with `STORED` means that the envelope is on the
-peer's disk (GSP-28). Alice stores it as evidence, and the state becomes **{}**. So far she knows
-only that *a peer* has the envelope. The state would be the same if that peer were a carrier.
+peer's disk (GSP-28). Alice stores it as evidence, and the state becomes **{}**. So far she
+knows only that *a peer* has the envelope. The state would be the same if that peer were a carrier.
 ",
         journey.ack_record.len(),
         journey.states[1].word(),
