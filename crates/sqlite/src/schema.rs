@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "no mark")]
+    #[should_panic(expected = "no application id")]
     fn a_schema_without_a_mark_is_refused() {
         let _ = Schema::new("profile", 0, Erasure::Pages, &GAP[..1]);
     }
