@@ -13,6 +13,7 @@ use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Machine, Page, Stage, State};
 use crate::words::Words;
 
+mod banners;
 mod edit_menu;
 mod finding_text;
 pub mod people;
@@ -104,7 +105,7 @@ fn show_profile(
     if state.page != Page::Settings {
         memory.settings.leave();
     }
-    let all = side::notices(ui, all, scene, out);
+    let all = banners::notices(ui, all, scene, out);
     let list_only = narrow && state.page == Page::Nobody;
     let (side, page) = columns(ui, all, narrow);
     if !narrow || list_only {

@@ -15,13 +15,11 @@ mod entries;
 pub mod find;
 mod menu;
 mod names;
-mod notice;
 mod rows;
 mod safety;
 
 use entries::Entry;
 pub use names::Names;
-pub use notice::{notices, warning_bar};
 
 /// The height of the part above the list.
 const HEAD: f32 = 64.0;

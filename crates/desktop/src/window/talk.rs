@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use eframe::egui::{Key, Modifiers, Rect, Ui};
 
-use super::{Scene, presence, side};
+use super::{Scene, banners, presence};
 use crate::say;
 use crate::state::{About, Action, Notice, Person, PersonId, Remark};
 use list::Entry;
@@ -123,7 +123,7 @@ pub fn show(
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
     head::show(ui, head, &talk, memory, out);
     if let Some(why) = presence::why_waiting(scene, person) {
-        middle = side::warning_bar(ui, middle, &why).1;
+        middle = banners::warning_bar(ui, middle, &why).1;
     }
     if memory.find.open {
         let (bar, rest) = middle.split_top_bottom_at_y(middle.top() + find::HEIGHT);

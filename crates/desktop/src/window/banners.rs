@@ -11,7 +11,7 @@ use crate::state::{About, Action, Outcome};
 use crate::window::Scene;
 
 /// Paints what there is, and returns the rest of `all`.
-pub fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
+pub(super) fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
     let all = match elsewhere {
         None => all,
@@ -69,7 +69,7 @@ fn closable_bar(
 }
 
 /// Paints a line; returns where, and what is left below.
-pub fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
+pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     let t = theme::of(ui);
     let side = Side::of(ui);
     let room = all.width() - 44.0 - 52.0;
