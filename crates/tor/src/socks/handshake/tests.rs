@@ -1,4 +1,5 @@
 use std::task::Waker;
+use std::time::Duration;
 
 use proptest::prelude::*;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -119,8 +120,10 @@ async fn each_command_is_sent_with_credentials_even_one_byte_at_a_time() {
                 proxy.write_all(answer).await.expect("the client reads it");
             }
         };
-        let (outcome, ()) =
-            tokio::join!(handshake.run(client, &credentials, command, &to), serving);
+        let both =
+            async { tokio::join!(handshake.run(client, &credentials, command, &to), serving) };
+        let finished = tokio::time::timeout(Duration::from_secs(20), both).await;
+        let (outcome, ()) = finished.expect("neither side waits for more bytes");
         assert_eq!(outcome, Ok(Some([192, 0, 2, 7].into())));
     }
 }
