@@ -60,8 +60,6 @@ fn is_pattern(code: &str, offset: usize) -> bool {
 fn in_matches_macro(before: &str) -> bool {
     before.rfind("matches!").is_some_and(|at| {
         let inside = &before[at..];
-        let open = inside.matches('(').count();
-        let closed = inside.matches(')').count();
-        open > closed && inside.contains(',')
+        closing(inside, 0) == inside.len() && inside.contains(',')
     })
 }

@@ -194,6 +194,7 @@ fn frames_are_matched_in_three_crates_only() {
         clean(frames::check, &tree("mesh", code));
     }
     clean(frames::check, &tree("node", "fn f() { send(Frame::Ping(p)); Frame::Pull == x }"));
+    clean(frames::check, &tree("node", "fn f() { matches!(a, B); send(Frame::Ping(p)) }"));
     clean(
         frames::check,
         &tree("node", "#[cfg(test)] mod t { fn f() { if let Frame::Ping(p) = x {} } }"),
