@@ -12,7 +12,7 @@ use tortalk_net::links::Links;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
 use crate::discovery::interfaces::meant_by;
-use crate::engine::EngineInput;
+use crate::driver::DriverEvent;
 
 /// Events kept for a listener that is slow.
 pub(crate) const EVENTS_KEPT: usize = 1024;
@@ -26,7 +26,7 @@ pub struct Handle {
 
 /// What all handles of one node have in common.
 pub(crate) struct Shared {
-    pub(crate) to_engine: mpsc::Sender<EngineInput>,
+    pub(crate) to_engine: mpsc::Sender<DriverEvent>,
     pub(crate) events: broadcast::Sender<EventLine>,
     pub(crate) phase: watch::Sender<Phase>,
     pub(crate) ready: NodeEvent,
@@ -66,7 +66,7 @@ impl Handle {
             Request::Dial { address } => self.dial(&address),
             request => {
                 let (answer, answered) = oneshot::channel();
-                let input = EngineInput::Request(self.asker, Box::new(request), answer);
+                let input = DriverEvent::Request(self.asker, Box::new(request), answer);
                 // An engine that is gone drops the sender, and that is the answer.
                 let _stopped = self.shared.to_engine.send(input).await;
                 Pending(answered)

@@ -6,8 +6,7 @@
 //! - [`profile`]: a person's folder: settings, identity, keys, store, lock
 //! - [`entropy`]: the system's randomness
 //! - [`discovery`]: beacons and mDNS, untrusted hints of who is around
-//! - `engine`: the thread that owns the protocol machine and the store, and
-//!   says nothing to anybody before the disk has it
+//! - `driver`: the thread that runs [`tortalk_engine`] and connects it to tokio
 //! - [`tortalk_net`]: links, relays, the onion service and Safety's routing rules
 //! - [`control`]: how other processes talk to a running node
 //! - [`audit`]: settings that have no effect
@@ -21,7 +20,7 @@
 pub mod audit;
 mod compat;
 pub mod control;
-mod engine;
+mod driver;
 mod handle;
 pub mod node;
 

@@ -28,7 +28,7 @@ use crate::audit;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
 use crate::discovery::beacon::Groups;
-use crate::engine::{About, EngineInput, EventLoop, INPUTS_WAITING_MAX, Surroundings, seen_by};
+use crate::driver::{About, DriverEvent, EngineContext, EventLoop, INPUTS_WAITING_MAX, seen_by};
 use crate::entropy::OsEntropy;
 use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
 use crate::profile::Profile;
@@ -149,13 +149,13 @@ impl Node {
         };
         let port = listeners.as_ref().map_or(0, Listeners::port);
         let parts = Parts::new(&profile, &settings, store.store_id(), port, options.clock);
-        let Parts { handle, mut surroundings, mut config, gone, from_start } = parts;
-        let links = surroundings.links.clone();
+        let Parts { handle, mut context, mut config, gone, from_start } = parts;
+        let links = context.links.clone();
         let (mut helpers, mut relays_gone) = (Vec::new(), None);
         // Also without a network: the card goes on naming them.
-        surroundings.own_relays = relays::own_relays(&settings);
-        config.relays = surroundings.own_relays.iter().filter_map(OwnRelay::address).collect();
-        config.awaits_relays = config.relays.len() < surroundings.own_relays.len();
+        context.own_relays = relays::own_relays(&settings);
+        config.relays = context.own_relays.iter().filter_map(OwnRelay::address).collect();
+        config.awaits_relays = config.relays.len() < context.own_relays.len();
         if let (Some(listeners), Some(links)) = (listeners, links.clone()) {
             for issue in audit::check(&settings, profile.dir(), None) {
                 tracing::warn!("{}", issue.message);
@@ -163,32 +163,32 @@ impl Node {
             let outlet = links.outlet();
             let strict = outlet.strict();
             let neighbourhood =
-                Neighbourhood::start(&settings, &config, &surroundings, strict, options.groups);
+                Neighbourhood::start(&settings, &config, &context, strict, options.groups);
             outlet.follow(neighbourhood.interfaces());
-            surroundings.networks = Some(neighbourhood.networks());
-            outlet.has_onion_relay(relays::has_onion(&surroundings.own_relays));
+            context.networks = Some(neighbourhood.networks());
+            outlet.has_onion_relay(relays::has_onion(&context.own_relays));
             outlet.look_after_tor();
             let reach = match settings.network.interfaces {
                 Some(_) => Reach::Named,
                 None => Reach::Everywhere,
             };
             helpers.push(listeners.start(&links, reach).map_err(StartError::System)?);
-            relays_gone = Some(start_relays(&settings, &profile, &mut surroundings, outlet));
+            relays_gone = Some(start_relays(&settings, &profile, &mut context, outlet));
             helpers.push(tokio::spawn(neighbourhood.run(Arc::clone(&links))));
             let follower = Follower {
-                onions: Arc::clone(&surroundings.onions),
+                onions: Arc::clone(&context.onions),
                 links: Arc::clone(&links),
-                to_engine: surroundings.to_self.clone().into(),
+                to_engine: context.to_self.clone().into(),
                 folder: profile.dir().join(TOR_FOLDER),
                 listen: listen_address(&settings),
             };
             helpers.push(tokio::spawn(follower.run()));
-            let (peers, to_engine) = (settings.network.peers, surroundings.to_self.clone());
+            let (peers, to_engine) = (settings.network.peers, context.to_self.clone());
             helpers.push(tokio::spawn(neighbourhood::name_peers(peers, to_engine, links)));
         }
-        let (clock, phase) = (surroundings.clock.clone(), surroundings.phase.clone());
-        helpers.push(tokio::spawn(tell_jumps(clock, surroundings.to_self.clone(), phase)));
-        let engine_ended = start_engine(store, profile, config, surroundings)?;
+        let (clock, phase) = (context.clock.clone(), context.phase.clone());
+        helpers.push(tokio::spawn(tell_jumps(clock, context.to_self.clone(), phase)));
+        let engine_ended = start_engine(store, profile, config, context)?;
         if let Some(control) = control {
             helpers.push(tokio::spawn(control.serve(handle.clone())));
         }
@@ -251,7 +251,7 @@ impl Drop for Node {
 /// What the engine and everybody else have in common.
 struct Parts {
     handle: Handle,
-    surroundings: Surroundings,
+    context: EngineContext,
     config: MeshConfig,
     gone: mpsc::Receiver<()>,
     from_start: Events,
@@ -303,7 +303,7 @@ impl Parts {
             instance: instance_id.to_string(),
         };
         let started_at = clock.wall().0;
-        let surroundings = Surroundings {
+        let context = EngineContext {
             inputs,
             to_self: to_engine.clone(),
             phase,
@@ -324,7 +324,7 @@ impl Parts {
         let from_start = Events::new(ready.clone(), first_listener);
         let (phase, askers) = (phase_sender, AtomicU64::default());
         let handle = Handle::new(Shared { to_engine, events, phase, ready, links, askers });
-        Self { handle, surroundings, config, gone, from_start }
+        Self { handle, context, config, gone, from_start }
     }
 }
 
@@ -333,15 +333,15 @@ impl Parts {
 fn start_relays(
     settings: &Settings,
     profile: &Profile,
-    surroundings: &mut Surroundings,
+    context: &mut EngineContext,
     outlet: &Arc<Outlet>,
 ) -> mpsc::Receiver<()> {
-    let (to_engine, runtime) = (surroundings.to_self.clone().into(), surroundings.runtime.clone());
+    let (to_engine, runtime) = (context.to_self.clone().into(), context.runtime.clone());
     let file = profile.dir().join(SETTINGS_FILE);
     let (mut relays, gone) =
         Relays::start(settings, file.clone(), Arc::clone(outlet), to_engine, runtime);
-    relays.pin(&surroundings.own_relays, &file);
-    surroundings.relays = Some(relays);
+    relays.pin(&context.own_relays, &file);
+    context.relays = Some(relays);
     gone
 }
 
@@ -349,13 +349,13 @@ fn start_relays(
 /// over.
 async fn tell_jumps(
     clock: Clock,
-    to_engine: mpsc::Sender<EngineInput>,
+    to_engine: mpsc::Sender<DriverEvent>,
     mut phase: watch::Receiver<Phase>,
 ) {
     let mut moves = clock.moves();
     let told = async {
         while moves.changed().await.is_ok() {
-            if to_engine.send(EngineInput::Mesh(Input::Tick)).await.is_err() {
+            if to_engine.send(DriverEvent::Mesh(Input::Tick)).await.is_err() {
                 return;
             }
         }
@@ -392,9 +392,9 @@ fn start_engine(
     store: Store,
     profile: Profile,
     config: MeshConfig,
-    surroundings: Surroundings,
+    context: EngineContext,
 ) -> Result<oneshot::Receiver<Ended>, StartError> {
-    let engine = EventLoop::new(store, profile, config, surroundings)?;
+    let engine = EventLoop::new(store, profile, config, context)?;
     let (ended, engine_ended) = oneshot::channel();
     std::thread::Builder::new()
         .name("engine".to_owned())

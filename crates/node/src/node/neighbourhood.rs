@@ -15,7 +15,7 @@ use crate::discovery::beacon::Groups;
 use crate::discovery::interfaces::{InterfaceChoice, Usable};
 use crate::discovery::networks::Networks;
 use crate::discovery::{Discovery, DiscoveryEvent, DiscoveryOptions, Use};
-use crate::engine::{EngineInput, Surroundings};
+use crate::driver::{DriverEvent, EngineContext};
 use crate::entropy::OsEntropy;
 
 /// Peers named in the settings are tried again this often.
@@ -27,7 +27,7 @@ const HINTS_WAITING_MAX: usize = 256;
 pub(super) struct Neighbourhood {
     discovery: Discovery,
     hints: mpsc::Receiver<DiscoveryEvent>,
-    to_engine: mpsc::Sender<EngineInput>,
+    to_engine: mpsc::Sender<DriverEvent>,
     beacon: Arc<Notify>,
     visibility: watch::Receiver<Visibility>,
 }
@@ -36,7 +36,7 @@ impl Neighbourhood {
     pub(super) fn start(
         settings: &Settings,
         config: &MeshConfig,
-        surroundings: &Surroundings,
+        context: &EngineContext,
         safety: watch::Receiver<bool>,
         groups: Groups,
     ) -> Self {
@@ -55,7 +55,7 @@ impl Neighbourhood {
             trusted: network.trusted.clone(),
             beacons,
             mdns,
-            tcp_port: surroundings.about.port,
+            tcp_port: context.about.port,
             instance_id: config.instance_id,
             groups,
         };
@@ -63,9 +63,9 @@ impl Neighbourhood {
         Self {
             discovery: Discovery::start(options, events),
             hints,
-            to_engine: surroundings.to_self.clone(),
-            beacon: Arc::clone(&surroundings.beacon),
-            visibility: surroundings.visibility.subscribe(),
+            to_engine: context.to_self.clone(),
+            beacon: Arc::clone(&context.beacon),
+            visibility: context.visibility.subscribe(),
         }
     }
 
@@ -103,7 +103,7 @@ impl Neighbourhood {
                     let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
                     sender.rename(instance_id);
                     self.discovery.begin_anew();
-                    if self.to_engine.send(EngineInput::Moved(instance_id)).await.is_err() {
+                    if self.to_engine.send(DriverEvent::Moved(instance_id)).await.is_err() {
                         return;
                     }
                 }
@@ -126,7 +126,7 @@ impl Neighbourhood {
                         DiscoveryEvent::Neighbour { address } => Input::Neighbour { address },
                         DiscoveryEvent::AddressUp => Input::AddressUp,
                     };
-                    if self.to_engine.send(EngineInput::Mesh(input)).await.is_err() {
+                    if self.to_engine.send(DriverEvent::Mesh(input)).await.is_err() {
                         return;
                     }
                 }
@@ -148,7 +148,7 @@ impl Neighbourhood {
 /// itself would leave the network in the clear.
 pub(super) async fn name_peers(
     peers: Vec<HostPort>,
-    to_engine: mpsc::Sender<EngineInput>,
+    to_engine: mpsc::Sender<DriverEvent>,
     links: Arc<Links>,
 ) {
     if peers.is_empty() {
@@ -166,7 +166,7 @@ pub(super) async fn name_peers(
                 tracing::warn!("{peer} in `peers` has no usable address now and is not dialled");
             }
             for address in addresses {
-                let input = EngineInput::Mesh(Input::Named { address });
+                let input = DriverEvent::Mesh(Input::Named { address });
                 if to_engine.send(input).await.is_err() {
                     return;
                 }

@@ -28,7 +28,7 @@ impl Bench {
         let mut bench = Self::new();
         bench.driver().in_force.server.safety_mode = on;
         let (switch, wanted, shown) = Switch::new(&bench.driver().in_force);
-        bench.driver().around.safety = switch;
+        bench.driver().context.safety = switch;
         (bench, Outlet { wanted, shown })
     }
 
@@ -169,7 +169,7 @@ fn each_connection_says_which_way_it_goes() {
         "[[relays]]\nurl = \"https://relay.test:1\"\n[[relays]]\nurl = \"http://127.0.0.1:2\"\n\
          [[relays]]\nurl = \"http://{onion}:3\"\n"
     );
-    bench.driver().around.own_relays = own_relays(&Settings::parse(&relays).unwrap());
+    bench.driver().context.own_relays = own_relays(&Settings::parse(&relays).unwrap());
     let mut ways = |what: WayTo| -> Vec<_> {
         let ways = bench.safety(Request::Safety).ways.into_iter();
         ways.filter(|way| way.what == what).map(|way| (way.name, way.way, way.up)).collect()
@@ -281,7 +281,7 @@ fn a_network_is_trusted_at_once_and_at_the_next_start() {
     let trust = |yes| Request::Trust { interface: "wlan0".into(), yes };
     let mut bench = Bench::new();
     assert_eq!(bench.ask(trust(true)).unwrap_err().kind, protocol::ErrorKind::Offline);
-    bench.driver().around.networks = Some(one_network(true));
+    bench.driver().context.networks = Some(one_network(true));
     let kept = |bench: &Bench| {
         let file = bench.node.engine.driver().profile.dir().join(SETTINGS_FILE);
         let networks = Settings::load(&file).unwrap().network.trusted;
@@ -304,7 +304,7 @@ fn a_network_is_trusted_at_once_and_at_the_next_start() {
 #[test]
 fn a_network_without_a_gateway_does_not_get_into_the_settings() {
     let mut bench = Bench::new();
-    bench.driver().around.networks = Some(one_network(false));
+    bench.driver().context.networks = Some(one_network(false));
     let safety = bench.safety(Request::Trust { interface: "wlan0".into(), yes: true });
     assert!(safety.networks[0].trusted);
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);

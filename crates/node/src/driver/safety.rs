@@ -24,11 +24,11 @@ impl NodeDriver {
     /// How it stands. Where the store fails the ways are left out: that is told by
     /// itself, and Safety is to be seen all the same.
     pub(super) fn safety(&self, core: &mut Core) -> Safety {
-        let shown = self.around.safety.shown();
+        let shown = self.context.safety.shown();
         Safety {
             // req: TOR-08
             on: shown.on,
-            switching: self.around.safety.wanted().on != shown.on,
+            switching: self.context.safety.wanted().on != shown.on,
             tor: tor_line(&shown.tor),
             ways: self.ways(core, &shown).unwrap_or_default(),
             networks: shown.networks,
@@ -69,7 +69,7 @@ impl NodeDriver {
     /// leads here.
     // req: TOR-09
     pub(super) fn want_safety(&mut self, core: &mut Core, on: bool) {
-        if self.around.safety.want(|wanted| wanted.on = on) {
+        if self.context.safety.want(|wanted| wanted.on = on) {
             self.in_force.server.safety_mode = on;
         }
         self.tell_safety(core);
@@ -83,7 +83,7 @@ impl NodeDriver {
         interface: &str,
         yes: bool,
     ) -> Result<Response, QueryError> {
-        let Some(networks) = &self.around.networks else { return Err(offline()) };
+        let Some(networks) = &self.context.networks else { return Err(offline()) };
         let kept = networks.trust(interface, yes).map_err(|error| {
             let kind = match error {
                 TrustError::TooMany => ErrorKind::BadSetting,
@@ -111,10 +111,10 @@ impl NodeDriver {
     }
 
     pub(super) fn new_circuits(&mut self, core: &mut Core) -> Result<Response, QueryError> {
-        if self.around.safety.is_alone() {
+        if self.context.safety.is_alone() {
             return Err(offline());
         }
-        self.around.safety.want(|wanted| wanted.circuits += 1);
+        self.context.safety.want(|wanted| wanted.circuits += 1);
         Ok(self.safety_answer(core))
     }
 
@@ -124,7 +124,7 @@ impl NodeDriver {
 
     /// Tells whoever listens when something has changed.
     pub(super) fn look_after_safety(&mut self, core: &mut Core) {
-        if self.around.safety.has_moved() {
+        if self.context.safety.has_moved() {
             self.tell_safety(core);
         }
     }
@@ -136,7 +136,7 @@ impl NodeDriver {
 
     /// Relays of ours, then whoever is linked: each once, by the link that came last.
     fn ways(&self, core: &mut Core, shown: &Shown) -> Result<Vec<WayLine>, StoreError> {
-        let set = self.around.own_relays.iter().map(|own| shown.way_to(&own.authority));
+        let set = self.context.own_relays.iter().map(|own| shown.way_to(&own.authority));
         let adopted = core.store().adopted_relays()?;
         let adopted = adopted.iter().map(|relay| shown.way_to(&relay.authority()));
         let ways: Vec<Way> = set.chain(adopted).collect();
@@ -162,7 +162,7 @@ impl NodeDriver {
     }
 
     fn way_of(&self, link: &LinkedTo) -> Way {
-        let outlet = self.around.links.as_ref().map(|links| links.outlet());
+        let outlet = self.context.links.as_ref().map(|links| links.outlet());
         match link.way {
             LinkWay::Onion => Way::Onion,
             LinkWay::Address(at) if outlet.is_some_and(|outlet| outlet.is_near(&at)) => {

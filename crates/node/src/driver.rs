@@ -49,10 +49,10 @@ const REST: Duration = Duration::from_millis(2);
 pub(crate) const INPUTS_WAITING_MAX: usize = 1024;
 
 /// Where the answer to a request goes.
-pub(crate) type Answering = oneshot::Sender<Result<Response, RequestError>>;
+pub(crate) type ResponseSender = oneshot::Sender<Result<Response, RequestError>>;
 
 /// What the engine is told.
-pub(crate) enum EngineInput {
+pub(crate) enum DriverEvent {
     /// Something that the machine takes as it is.
     Mesh(Input),
     /// An event from a link, a relay or the onion service.
@@ -61,19 +61,19 @@ pub(crate) enum EngineInput {
     /// called from now on.
     Moved(InstanceId),
     /// A user or program asks for something.
-    Request(Asker, Box<Request>, Answering),
+    Request(Asker, Box<Request>, ResponseSender),
 }
 
-impl From<NetEvent> for EngineInput {
+impl From<NetEvent> for DriverEvent {
     fn from(event: NetEvent) -> Self {
         Self::Net(event)
     }
 }
 
 /// What the engine needs from the rest of the node.
-pub(crate) struct Surroundings {
-    pub(crate) inputs: mpsc::Receiver<EngineInput>,
-    pub(crate) to_self: mpsc::Sender<EngineInput>,
+pub(crate) struct EngineContext {
+    pub(crate) inputs: mpsc::Receiver<DriverEvent>,
+    pub(crate) to_self: mpsc::Sender<DriverEvent>,
     pub(crate) phase: watch::Receiver<Phase>,
     pub(crate) events: broadcast::Sender<EventLine>,
     pub(crate) runtime: tokio::runtime::Handle,
@@ -105,7 +105,7 @@ pub(crate) struct About {
 
 /// The host state that the engine drives.
 pub(crate) struct NodeDriver {
-    around: Surroundings,
+    context: EngineContext,
     profile: Profile,
     /// The settings that hold in this run, whatever the file says meanwhile.
     in_force: Settings,
@@ -113,7 +113,7 @@ pub(crate) struct NodeDriver {
     tor_change_pending: bool,
     table: LinkTable,
     /// The input that ended the wait, until the engine takes it.
-    received: Option<EngineInput>,
+    received: Option<DriverEvent>,
     /// The buffer quota of the frames that the engine is handling.
     room: Option<OwnedSemaphorePermit>,
 }
@@ -143,10 +143,10 @@ impl EventLoop {
         store: Store,
         profile: Profile,
         config: MeshConfig,
-        around: Surroundings,
+        context: EngineContext,
     ) -> Result<Self, StoreError> {
         let driver = NodeDriver {
-            around,
+            context,
             in_force: profile.settings().clone(),
             profile,
             tor_change_pending: false,
@@ -186,7 +186,7 @@ impl EventLoop {
 
     /// Passes on changes of the user's relays and of Safety, then lets the engine maintain itself.
     fn maintain(&mut self) -> Result<(), StoreError> {
-        let own = &self.engine.driver().around.own_relays;
+        let own = &self.engine.driver().context.own_relays;
         let (known, configured) = (own.iter().filter_map(OwnRelay::address).collect(), own.len());
         self.engine.set_relays(known, configured);
         let (driver, core) = self.engine.parts_mut();
@@ -208,21 +208,21 @@ impl EventLoop {
 
     fn wait(&mut self) -> Woken {
         let driver = self.engine.driver_mut();
-        if *driver.around.phase.borrow() >= Phase::Stopping {
+        if *driver.context.phase.borrow() >= Phase::Stopping {
             return Woken::Stop;
         }
-        driver.received = driver.received.take().or_else(|| driver.around.inputs.try_recv().ok());
+        driver.received = driver.received.take().or_else(|| driver.context.inputs.try_recv().ok());
         if driver.received.is_some() {
             return Woken::Input;
         }
-        let clock = &self.engine.driver().around.clock;
+        let clock = &self.engine.driver().context.clock;
         let deadline = clock.instant(self.engine.next_deadline()).max(self.rested);
         if self.engine.has_queries() {
             return if deadline <= Instant::now() { Woken::Deadline } else { Woken::Question };
         }
         let is_spare = self.engine.has_background_work() && Instant::now() < deadline;
-        let NodeDriver { around, received, .. } = self.engine.driver_mut();
-        let Surroundings { inputs, phase, runtime, safety, .. } = around;
+        let NodeDriver { context, received, .. } = self.engine.driver_mut();
+        let EngineContext { inputs, phase, runtime, safety, .. } = context;
         runtime.block_on(async {
             tokio::select! {
                 biased;

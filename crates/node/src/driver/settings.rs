@@ -151,7 +151,7 @@ impl NodeDriver {
     /// would be missing from the Tor that Safety starts.
     // req: TOR-64
     pub(super) fn apply_tor_settings(&mut self, settings: &Settings) {
-        let Some(links) = &self.around.links else { return };
+        let Some(links) = &self.context.links else { return };
         // `listen` is read only at the start.
         let tor = Tor { listen: self.in_force.tor.listen.clone(), ..settings.tor.clone() };
         let socks = &settings.server.tor_socks;
@@ -160,7 +160,7 @@ impl NodeDriver {
         if !is_changed && !self.tor_change_pending {
             return;
         }
-        let _runtime = self.around.runtime.enter();
+        let _runtime = self.context.runtime.enter();
         let applied = links.outlet().configure_tor(tor_options(settings, self.profile.dir()));
         self.tor_change_pending = is_changed && !applied;
         if applied {
@@ -176,7 +176,7 @@ impl NodeDriver {
             Visibility::Contacts => tortalk_settings::Visibility::Contacts,
             Visibility::Nobody => tortalk_settings::Visibility::Nobody,
         };
-        self.around.visibility.send_replace(visibility);
+        self.context.visibility.send_replace(visibility);
     }
 
     /// Writes a setting that holds already, so that it holds after the next

@@ -20,10 +20,10 @@ const RELAY_STATES_MAX: usize = 1024;
 impl NodeDriver {
     /// Lets go of every relay, for a machine that will know of none.
     pub(super) fn lose_relays(&mut self) {
-        if let Some(relays) = &mut self.around.relays {
+        if let Some(relays) = &mut self.context.relays {
             relays.disconnect_all();
         }
-        let own = self.around.own_relays.iter_mut();
+        let own = self.context.own_relays.iter_mut();
         let up = own.filter(|own| own.told == Some(RelayState::Up));
         let news: Vec<_> =
             up.filter_map(|own| news_of(own, RelayState::Connecting, None)).collect();
@@ -37,22 +37,22 @@ impl NodeDriver {
         relay: &RelayKey,
         state: RelayState,
     ) -> Option<NodeEvent> {
-        let states = &mut self.around.relay_states;
+        let states = &mut self.context.relay_states;
         if states.len() >= RELAY_STATES_MAX && !states.contains_key(relay) {
             states.pop_first();
         }
         let changed = states.insert(*relay, state) != Some(state);
-        let Some(index) = self.around.own_relays.iter().position(|own| own.key == Some(*relay))
+        let Some(index) = self.context.own_relays.iter().position(|own| own.key == Some(*relay))
         else {
             return changed.then_some(NodeEvent::ContactRelay {});
         };
-        let reason = self.reason(core, &self.around.own_relays[index].authority);
-        news_of(&mut self.around.own_relays[index], state, reason)
+        let reason = self.reason(core, &self.context.own_relays[index].authority);
+        news_of(&mut self.context.own_relays[index], state, reason)
     }
 
     /// One of a contact's relays, with the result of the last attempt to connect to it.
     pub(super) fn contact_relay(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {
-        let state = self.around.relay_states.get(&relay.key()).copied();
+        let state = self.context.relay_states.get(&relay.key()).copied();
         let failed = state.is_some_and(|state| state != RelayState::Up);
         let reason = self.reason(core, &relay.authority()).filter(|_| failed);
         ContactRelay::new(where_is(relay), state, reason)
@@ -60,7 +60,7 @@ impl NodeDriver {
 
     /// A relay of the settings as it stands there.
     pub(super) fn own_relay_url(&self, relay: &RelayKey) -> Option<String> {
-        let own = self.around.own_relays.iter().find(|own| own.key == Some(*relay))?;
+        let own = self.context.own_relays.iter().find(|own| own.key == Some(*relay))?;
         Some(own.url.to_string())
     }
 
@@ -68,26 +68,26 @@ impl NodeDriver {
     /// their keys where none is set; those that are left are let go of with the next
     /// look.
     pub(super) fn change_own_relays(&mut self, settings: &Settings) {
-        let old = core::mem::take(&mut self.around.own_relays);
+        let old = core::mem::take(&mut self.context.own_relays);
         let known = |relay: OwnRelay| {
             let before = old.iter().find(|old| old.url == relay.url && old.key == relay.key);
             before.cloned().unwrap_or(relay)
         };
-        self.around.own_relays = own_relays(settings).into_iter().map(known).collect();
-        if let Some(links) = &self.around.links {
-            let _runtime = self.around.runtime.enter();
-            links.outlet().has_onion_relay(has_onion(&self.around.own_relays));
+        self.context.own_relays = own_relays(settings).into_iter().map(known).collect();
+        if let Some(links) = &self.context.links {
+            let _runtime = self.context.runtime.enter();
+            links.outlet().has_onion_relay(has_onion(&self.context.own_relays));
         }
-        if let Some(relays) = &mut self.around.relays {
+        if let Some(relays) = &mut self.context.relays {
             relays.change_ways(settings);
-            relays.pin(&self.around.own_relays, &self.profile.dir().join(SETTINGS_FILE));
+            relays.pin(&self.context.own_relays, &self.profile.dir().join(SETTINGS_FILE));
         }
     }
 
     /// The relays of the settings that an invite with these has room for and does not name.
     pub(super) fn relays_left_out(&self, named: &[RelayAddress]) -> Vec<String> {
         let is_named = |own: &&OwnRelay| named.iter().any(|relay| Some(relay.key()) == own.key);
-        let own = &self.around.own_relays;
+        let own = &self.context.own_relays;
         let room = INVITE_RELAYS_MAX.saturating_sub(own.iter().filter(is_named).count());
         let left_out = own.iter().filter(|own| !is_named(own));
         left_out.take(room).map(|own| own.url.to_string()).collect()
@@ -101,7 +101,7 @@ impl NodeDriver {
         learned: Result<RelayAddress, RelayDown>,
     ) {
         let reason = self.reason(core, authority);
-        let mut own = self.around.own_relays.iter_mut();
+        let mut own = self.context.own_relays.iter_mut();
         let Some(own) = own.find(|own| own.authority == *authority) else { return };
         match learned {
             Ok(address) => (own.key, own.trouble) = (Some(address.key()), None),
@@ -116,12 +116,12 @@ impl NodeDriver {
 
     /// Why a relay is not reached or not used, where that is known.
     fn reason(&self, core: &Core, relay: &Authority) -> Option<Unreached> {
-        self.around.relays.as_ref()?.reason(relay, self.time_of_others(core))
+        self.context.relays.as_ref()?.reason(relay, self.time_of_others(core))
     }
 
     /// What the clocks of others say, the one in the middle; `None` where nobody is connected.
     fn time_of_others(&self, core: &Core) -> Option<UnixMillis> {
-        let now = self.around.clock.now();
+        let now = self.context.clock.now();
         let mut offsets: Vec<i64> = core.clock_offsets(now).into_iter().map(|(_, ms)| ms).collect();
         offsets.sort_unstable();
         let middle = offsets.get(offsets.len() / 2)?;
@@ -131,7 +131,7 @@ impl NodeDriver {
     /// The relays of the settings, then those taken from an invite, and how it
     /// stands with each.
     pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
-        let relays = self.around.relays.as_ref();
+        let relays = self.context.relays.as_ref();
         let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
             let known = key.and_then(|key| relays?.condition(&key));
             let unknown = trouble.map_or(Condition::Connecting, Condition::Down);
@@ -142,7 +142,7 @@ impl NodeDriver {
                 state => state,
             }
         };
-        let set = self.around.own_relays.iter().map(|own| RelayLine {
+        let set = self.context.own_relays.iter().map(|own| RelayLine {
             url: own.url.to_string(),
             state: state(own.key, own.trouble),
             reason: self.reason(core, &own.authority),

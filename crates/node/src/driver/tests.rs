@@ -21,7 +21,7 @@ use crate::profile::{self, Argon2Cost, NewProfile};
 struct Bench {
     node: EventLoop,
     events: broadcast::Receiver<EventLine>,
-    inputs: mpsc::Sender<EngineInput>,
+    inputs: mpsc::Sender<DriverEvent>,
     _runtime: tokio::runtime::Runtime,
     _dir: TempDir,
 }
@@ -54,7 +54,7 @@ impl Bench {
         };
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (sender, events) = broadcast::channel(1024);
-        let around = Surroundings {
+        let context = EngineContext {
             inputs,
             to_self: to_engine.clone(),
             phase: watch::channel(Phase::Running).1,
@@ -72,7 +72,7 @@ impl Bench {
             onions: Arc::default(),
             about: About { dir: path, port: 0, started_at: unix_now() },
         };
-        let node = EventLoop::new(store, profile, config, around).unwrap();
+        let node = EventLoop::new(store, profile, config, context).unwrap();
         let mut bench = Self { node, events, inputs: to_engine, _runtime: runtime, _dir: dir };
         bench.node.engine.run_batch().unwrap();
         bench
@@ -103,7 +103,7 @@ impl Bench {
         identity: IdentityKey,
     ) -> mpsc::UnboundedReceiver<LinkOrder> {
         let (orders, given) = mpsc::unbounded_channel();
-        let up = EngineInput::Net(NetEvent::LinkUp {
+        let up = DriverEvent::Net(NetEvent::LinkUp {
             link: LinkId(number),
             orders,
             own: self.node.engine.core().config().instance_id,
@@ -128,13 +128,13 @@ impl Bench {
     /// Stops the engine, commits `writes` to its store and starts it again.
     fn restart_with(self, writes: &[Write]) -> Self {
         let config = self.node.engine.core().config().clone();
-        let NodeDriver { around, profile, .. } = self.node.engine.shut_down();
+        let NodeDriver { context, profile, .. } = self.node.engine.shut_down();
         let mut store =
             Store::open(profile.store_path(), profile.key().clone(), Box::new(OsEntropy)).unwrap();
         store.begin().unwrap();
         store.apply(writes).unwrap();
         store.commit().unwrap();
-        Self { node: EventLoop::new(store, profile, config, around).unwrap(), ..self }
+        Self { node: EventLoop::new(store, profile, config, context).unwrap(), ..self }
     }
 
     fn told(&mut self) -> Vec<NodeEvent> {
@@ -145,9 +145,9 @@ impl Bench {
 type Answered = oneshot::Receiver<Result<Response, RequestError>>;
 
 /// A request of the asker with this number.
-fn asked(asker: u64, request: Request) -> (EngineInput, Answered) {
+fn asked(asker: u64, request: Request) -> (DriverEvent, Answered) {
     let (answer, answered) = oneshot::channel();
-    (EngineInput::Request(Asker::new(asker), Box::new(request), answer), answered)
+    (DriverEvent::Request(Asker::new(asker), Box::new(request), answer), answered)
 }
 
 #[test]

@@ -29,12 +29,12 @@ impl NodeDriver {
             },
             instance: to.instance_id.to_string(),
             dialled: to.role == Role::Initiator,
-            up_ms: millis(self.around.clock.mono().since(to.since)),
+            up_ms: millis(self.context.clock.mono().since(to.since)),
         });
         let mut diagnosis = Diagnosis { links: links.collect(), ..Diagnosis::default() };
         diagnosis.clocks = self.clock_lines(core)?;
         // Without a network there is nothing to notice.
-        let Some(links) = &self.around.links else {
+        let Some(links) = &self.context.links else {
             return Ok(Response::Diagnosis(Box::new(diagnosis)));
         };
         let seen = links.observed().seen();
@@ -68,7 +68,7 @@ impl NodeDriver {
 
     fn clock_lines(&self, core: &mut Core) -> Result<Vec<ClockLine>, StoreError> {
         let mut lines = Vec::new();
-        for (owner, offset_ms) in core.clock_offsets(self.around.clock.now()) {
+        for (owner, offset_ms) in core.clock_offsets(self.context.clock.now()) {
             let (whose, relay) = match owner {
                 ClockOwner::Contact(identity) => (core.name_of(&identity)?, false),
                 // Those of other people are named nowhere.

@@ -74,7 +74,7 @@ fn what_can_hold_at_once_does_and_all_else_waits_for_a_start() {
     assert!(first.interfaces_here.contains(&"lo".to_owned()), "{:?}", first.interfaces_here);
 
     assert!(!bench.set("network.visibility", json!("contacts")).restart);
-    assert_eq!(*bench.driver().around.visibility.borrow(), Visibility::Contacts);
+    assert_eq!(*bench.driver().context.visibility.borrow(), Visibility::Contacts);
     assert!(!bench.set("network.carry", json!(false)).carry);
     assert!(bench.set("messages.read_receipts", json!(true)).read_receipts);
     let line = bench.set("messages.request_receipts", json!(true));
@@ -171,7 +171,7 @@ fn evidence_names_contacts_and_relays_of_ours() {
     let id = MessageId::from_bytes(tortalk_testkit::hex::array(&message_id));
     let relays = [1, 2].map(|seed| RelaySecret::from_seed([seed; 32]).public());
     let text = format!("[[relays]]\nurl = \"https://relay.test:1\"\nkey = \"{}\"\n", relays[0]);
-    bench.driver().around.own_relays = own_relays(&Settings::parse(&text).unwrap());
+    bench.driver().context.own_relays = own_relays(&Settings::parse(&text).unwrap());
     let stranger = tortalk_keys::IdentitySecret::from_seed([8; 32]).public();
     let at = UnixMillis(5);
     let handed = [bob, stranger].map(|peer| Evidence::Handed { peer, at });

@@ -72,7 +72,7 @@ impl Host for NodeDriver {
     }
 
     fn complete_status(&self, core: &Core, status: &mut Status) -> Result<(), StoreError> {
-        let about = &self.around.about;
+        let about = &self.context.about;
         status.pid = std::process::id();
         status.port = about.port;
         status.profile = about.dir.display().to_string();
