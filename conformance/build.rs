@@ -1,4 +1,4 @@
-//! Compiles `proto/` without a `protoc` on the machine, and lists its fields for reports.
+//! Compiles `proto/` without needing `protoc`, and lists its fields for reports.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -12,7 +12,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     }
     let files = compiler.file_descriptor_set();
 
-    // Field names are all that reports need, so no descriptors are compiled in.
+    // Reports need only field names, so no descriptors are compiled in.
     let mut text =
         String::from("pub(super) const MESSAGES: &[(&str, &[(u64, &str, &str)])] = &[\n");
     for message in files.file.iter().flat_map(|file| &file.message_type) {

@@ -1,8 +1,7 @@
-//! Attackers, and what an honest peer and the system's counters say meanwhile.
+//! Denial-of-service harness: runs attackers while watching an honest peer and the target's memory.
 //!
-//! An attack passes when somebody honest is served all the time and the target's
-//! memory stays within bounds; that a single attacker is refused is another case's
-//! business.
+//! A case passes if the honest peer is served throughout and the target's memory stays within
+//! bounds. Rejection of a single attacker is covered by other cases.
 
 pub mod http2;
 
@@ -23,30 +22,30 @@ use crate::peer::Direction;
 use crate::target::Spawned;
 use crate::verdict::{Judged, Verdict, check};
 
-/// How many addresses of loopback attack at most: 127.0.0.2 and those after it.
+/// Maximum number of attacking loopback addresses, starting at 127.0.0.2.
 pub const ADDRESSES: u8 = 8;
-/// How long an attack goes on at least.
+/// Minimum duration of an attack.
 const ATTACK_TIME: Duration = Duration::from_secs(3);
-/// How often the honest peer is served before and while the target is attacked.
+/// Number of times the honest peer is served, both before and during the attack.
 const SERVICES: u32 = 20;
-/// What a target's memory may grow by, bytes: more than all the budgets of limits.md and
-/// relay.md, section 9, for eight addresses, and far less than what is sent.
+/// Maximum growth of the target's memory, in bytes. It exceeds all budgets of limits.md and
+/// relay.md, section 9, for eight addresses, and is far less than the data sent.
 const GROWTH_MAX: u64 = 96 << 20;
 
-/// One connection's attacker.
+/// The attacker behind one connection.
 #[derive(Debug, Clone)]
 pub struct Attacker {
-    /// Its own address.
+    /// Its source address.
     pub from: Ipv4Addr,
-    /// Which of its connections.
+    /// Index of the connection among those from this address.
     pub number: usize,
-    /// What it attacks.
+    /// The target's address.
     pub target: SocketAddr,
     effort: Arc<AtomicU64>,
 }
 
 impl Attacker {
-    /// At 127.0.0.`last`.
+    /// Creates an attacker at 127.0.0.`last`.
     #[must_use]
     pub fn new(last: u8, number: usize, target: SocketAddr) -> Self {
         Self { from: Ipv4Addr::new(127, 0, 0, last), number, target, effort: Arc::default() }
@@ -55,7 +54,8 @@ impl Attacker {
     /// Connects from the attacker's address.
     ///
     /// # Errors
-    /// When the target takes no connection within 2 s.
+    ///
+    /// If the target does not accept the connection within 2 s.
     pub async fn connect(&self) -> io::Result<TcpStream> {
         let socket = TcpSocket::new_v4()?;
         socket.bind((self.from, 0).into())?;
@@ -64,16 +64,16 @@ impl Attacker {
         Ok(stream)
     }
 
-    /// Counts something that the target had to deal with.
+    /// Counts units of work that the target had to handle.
     pub fn count(&self, more: u64) {
         self.effort.fetch_add(more, Ordering::Relaxed);
     }
 }
 
-/// What an attacker does again and again until the attack is over.
+/// One attack iteration, repeated until the attack ends.
 pub type Attack = fn(Attacker) -> Pin<Box<dyn Future<Output = io::Result<()>> + Send>>;
 
-/// Makes an [`Attack`] of an `async fn(Attacker) -> io::Result<()>`.
+/// Converts an `async fn(Attacker) -> io::Result<()>` into an [`Attack`].
 macro_rules! attack {
     ($function:expr) => {
         |attacker| Box::pin($function(attacker))
@@ -81,33 +81,35 @@ macro_rules! attack {
 }
 pub(crate) use attack;
 
-/// Somebody honest, who is served or not.
+/// An honest peer that must keep being served.
 pub trait Honest {
-    /// One service: a whole exchange.
+    /// Performs one complete exchange with the target.
     ///
     /// # Errors
-    /// How it failed.
+    ///
+    /// The verdict, if the exchange failed.
     fn serve(&mut self, ctx: &mut Ctx) -> impl Future<Output = Judged>;
 }
 
-/// Who attacks, and how.
+/// The parameters of an attack.
 #[derive(Debug, Clone, Copy)]
 pub struct Plan {
-    /// What each connection does.
+    /// The behaviour of each connection.
     pub attack: Attack,
-    /// From how many addresses.
+    /// Number of source addresses.
     pub addresses: u8,
-    /// How many connections from each at a time.
+    /// Concurrent connections per address.
     pub connections: usize,
-    /// How much has to come about for the attack to count.
+    /// Minimum units of work for the attack to count.
     pub effort_min: u64,
 }
 
-/// Attacks `target`, and serves `honest` meanwhile.
+/// Attacks `target` while checking that `honest` is served.
 ///
 /// # Errors
-/// When the honest peer is not served, the target's memory grows too much, or nobody
-/// could attack at all.
+///
+/// If the honest peer is not served, the target's memory grows too much, or the attack could not be
+/// carried out.
 pub async fn under(
     ctx: &mut Ctx,
     target: &Spawned,
@@ -117,7 +119,8 @@ pub async fn under(
     let calm = services(ctx, honest, Instant::now()).await?;
     let before = resident(target)?;
     let effort = Arc::new(AtomicU64::new(0));
-    // On a thread of their own: what attackers compute is not the target's delay.
+    // Use a separate thread, so that the attackers' computation is not counted as the target's
+    // latency.
     let attackers = Builder::new_multi_thread().worker_threads(1).enable_all().build();
     let attackers = attackers.map_err(|error| Verdict::Error(error.to_string()))?;
     for last in 2..2 + plan.addresses {
@@ -149,14 +152,14 @@ pub async fn under(
     check(growth <= GROWTH_MAX, || {
         format!("the target's memory grew by {} MiB under attack", growth >> 20)
     })?;
-    // What was used up comes back once the attack is over.
+    // Exhausted resources must recover after the attack.
     honest.serve(ctx).await
 }
 
 fn during(verdict: Verdict, effort: u64) -> Verdict {
     let text = format!("under attack ({effort} steps): {}", verdict.detail());
     match verdict {
-        // Somebody who is not served within the deadline is what an attacker wants.
+        // Missing the deadline is the attacker's goal, so it counts as a failure.
         Verdict::Fail(_) | Verdict::Inconclusive(_) => Verdict::Fail(text),
         other => other,
     }
@@ -165,14 +168,14 @@ fn during(verdict: Verdict, effort: u64) -> Verdict {
 async fn again_and_again(attacker: Attacker, attack: Attack) {
     loop {
         if attack(attacker.clone()).await.is_err() {
-            // A target may refuse whom it likes; whoever was refused comes again.
+            // The target may refuse any connection; the attacker retries.
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         tokio::task::yield_now().await;
     }
 }
 
-/// Serves until enough was served and `until` is over; gives the slowest time.
+/// Runs honest exchanges until there were enough and `until` has passed. Returns the slowest time.
 async fn services(
     ctx: &mut Ctx,
     honest: &mut impl Honest,
@@ -185,13 +188,13 @@ async fn services(
         honest.serve(ctx).await?;
         slowest = slowest.max(start.elapsed());
         count += 1;
-        // One after the other, as somebody who talks would.
+        // Pace the exchanges, as a real conversation would.
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     Ok(slowest)
 }
 
-/// The memory that the target's process holds, bytes.
+/// Returns the target process's resident memory, in bytes.
 fn resident(target: &Spawned) -> Result<u64, Verdict> {
     let lacking = || Verdict::Error("cannot read the target's memory usage from /proc".to_owned());
     let id = target.process_id().ok_or_else(lacking)?;

@@ -1,4 +1,4 @@
-//! What a case is, and how it is run.
+//! Definition of a test case and how it runs.
 
 use std::fmt::Debug;
 use std::future::Future;
@@ -9,69 +9,70 @@ use crate::role::{Profile, Role};
 use crate::spec::Level;
 use crate::verdict::Verdict;
 
-/// What a case returns while it runs.
+/// The future of a running case.
 pub type Running<'a> = Pin<Box<dyn Future<Output = Verdict> + 'a>>;
 
-/// How a case is run.
+/// The way a case is run.
 #[derive(Debug, Clone, Copy)]
 pub enum Run {
-    /// By a table of faults, of which this is a row.
+    /// As a row of a table-driven test.
     Row(&'static dyn Row),
-    /// Anything else.
+    /// As a free-form script.
     Script(for<'a> fn(&'a mut Ctx) -> Running<'a>),
 }
 
-/// One fault of many that are judged alike.
+/// One row of a table of invalid inputs that are checked in the same way.
 pub trait Row: Sync + Debug {
-    /// Does it to the target, and judges what comes back.
+    /// Sends the input to the target and checks the response.
     fn run<'a>(&'static self, ctx: &'a mut Ctx) -> Running<'a>;
 }
 
-/// What else may go on while a case runs.
+/// The isolation that a case needs from concurrent cases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Company {
-    /// Others like it, at the same target: it plays strangers that nobody has met, one or two
-    /// connections at a time, and leaves nothing behind.
+    /// Shares its target with similar cases. It uses fresh strangers and one or two connections at
+    /// a time, and leaves no state behind.
     Shared,
-    /// No other like it at the same target: it plays contacts that the target has imported, or
-    /// clients of a relay. Strangers come and go meanwhile.
+    /// The only case of its kind at its target, because it acts as imported contacts or as relay
+    /// clients. Stranger cases may run concurrently.
     Contacts,
-    /// Nothing else at its target: it measures what all of its peers have together.
+    /// Has its target to itself, because it measures limits shared by all peers.
     Alone,
-    /// Everything, since it starts a target of its own.
+    /// Runs alongside any case, because it starts its own target.
     Apart,
-    /// Nothing at all: it measures what others get.
+    /// Runs with no other case anywhere, because it measures the service that other peers get.
     Calm,
 }
 
-/// One pair of requirement and fault, or a requirement that is seen kept.
+/// A test of one requirement, either against one invalid input or by observing compliance.
 #[derive(Debug, Clone, Copy)]
 pub struct Case {
-    /// `area.fault`; never given to another case.
+    /// `area.fault`; never reused for another case.
     pub id: &'static str,
-    /// The requirement that it judges.
+    /// The requirement that it tests.
     pub req: &'static str,
-    /// For which targets.
+    /// The kind of target it applies to.
     pub role: Role,
-    /// What it needs.
+    /// The level of control it needs.
     pub profile: Profile,
-    /// Whether it waits more than 5 s for something that takes its time.
+    /// True if it waits more than 5 s.
     pub slow: bool,
-    /// What else goes on meanwhile.
+    /// Its isolation from concurrent cases.
     pub company: Company,
-    /// Raised when a change of the case can change its verdict.
+    /// Incremented when a change to the case can change its verdict.
     pub version: u16,
-    /// Groups of annex-targets.md, section 6, that it needs besides those that its id and its
-    /// requirement say.
+    /// Feature groups (annex-targets.md, section 6) that it needs, beyond those implied by its id
+    /// and requirement.
     pub needs: &'static [&'static str],
-    /// What it does, and what passes.
+    /// A description of the case and its pass condition.
     pub about: &'static str,
-    /// How it is run.
+    /// Its implementation.
     pub run: Run,
 }
 
 impl Case {
-    /// How much its requirement binds; a MUST where there is none, which a test rules out.
+    /// Returns its requirement's level. An unknown requirement, which a test rules out, counts as a
+    /// MUST.
     #[must_use]
     pub fn level(&self) -> Level {
         crate::spec::requirement(self.req).map_or(Level::Must, |found| found.level)

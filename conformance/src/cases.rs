@@ -1,4 +1,4 @@
-//! All cases, in one list.
+//! The list of all cases.
 
 pub mod attacks;
 pub mod carrying;
@@ -22,7 +22,7 @@ pub mod seal;
 use crate::case::{Case, Company, Run};
 use crate::role::{Profile, Role};
 
-/// Every case of the suite, in the order of the documents.
+/// Returns every case of the suite, in the order of the spec documents.
 #[must_use]
 pub fn all() -> Vec<Case> {
     let wire = |id, req, about, company, run| Case {
@@ -108,72 +108,72 @@ pub fn all() -> Vec<Case> {
     all
 }
 
-/// A case that is a script.
+/// A scripted case.
 #[derive(Debug, Clone, Copy)]
 pub struct Script {
     /// The case's id.
     pub id: &'static str,
-    /// The requirement that it judges.
+    /// The requirement that it tests.
     pub req: &'static str,
-    /// What it does, and what passes.
+    /// A description of the case and its pass condition.
     pub about: &'static str,
-    /// What it needs.
+    /// The level of control it needs.
     pub profile: Profile,
-    /// Whether it waits more than 5 s.
+    /// True if it waits more than 5 s.
     pub slow: bool,
-    /// What else goes on meanwhile.
+    /// Its isolation from concurrent cases.
     pub company: Company,
     /// As [`Case::needs`].
     pub needs: &'static [&'static str],
-    /// What runs.
+    /// The function to run.
     pub script: for<'a> fn(&'a mut crate::ctx::Ctx) -> crate::case::Running<'a>,
 }
 
 impl Script {
-    /// The same, for a target of its own that the suite starts, kills and stops.
+    /// Gives the case its own target, which the suite starts, kills and stops.
     #[must_use]
     pub const fn managed(self) -> Self {
         Self { profile: Profile::Managed, company: Company::Apart, ..self }
     }
 
-    /// The same, for a target of its own with a control channel.
+    /// Gives the case its own target with a control channel.
     #[must_use]
     pub const fn shim(self) -> Self {
         Self { profile: Profile::Shim, company: Company::Apart, ..self }
     }
 
-    /// The same, beside others at one target.
+    /// Lets the case share a target with others.
     #[must_use]
     pub const fn shared(self) -> Self {
         Self { company: Company::Shared, ..self }
     }
 
-    /// The same, with nothing else at its target.
+    /// Gives the case exclusive use of its target.
     #[must_use]
     pub const fn alone(self) -> Self {
         Self { company: Company::Alone, ..self }
     }
 
-    /// The same, while nothing else runs.
+    /// Makes the case run while no other case does.
     #[must_use]
     pub const fn calm(self) -> Self {
         Self { company: Company::Calm, ..self }
     }
 
-    /// The same, which needs these groups besides.
+    /// Sets the additional feature groups that the case needs.
     #[must_use]
     pub const fn needs(self, needs: &'static [&'static str]) -> Self {
         Self { needs, ..self }
     }
 
-    /// The same, run only when asked for with `--slow`.
+    /// Makes the case run only with `--slow`.
     #[must_use]
     pub const fn slow(self) -> Self {
         Self { slow: true, ..self }
     }
 }
 
-/// A [`Script`] out of an `async fn(&mut Ctx, …) -> Result<(), Verdict>`.
+/// Builds a [`Script`] from an `async fn(&mut Ctx, …) -> Result<(), Verdict>`.
 macro_rules! script {
     ($id:literal, $req:literal, $about:literal, $function:expr $(, $argument:expr)* $(,)?) => {
         $crate::cases::Script {

@@ -1,4 +1,4 @@
-//! What the program does besides testing a target.
+//! Subcommands other than testing a target.
 
 use std::io::Write;
 use std::path::Path;
@@ -41,7 +41,7 @@ pub(crate) async fn vectors(of: &VectorsOf) -> Acted {
     }
 }
 
-/// Answers questions from standard input until it ends.
+/// Answers queries from standard input until it closes.
 fn answer() -> Acted {
     for line in std::io::stdin().lines() {
         let line = line.map_err(|error| usage(error.to_string()))?;

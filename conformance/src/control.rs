@@ -1,4 +1,4 @@
-//! The control channel of a target (`spec/annex-targets.md`, section 5), from the client's side.
+//! Client for a target's control channel (`spec/annex-targets.md`, section 5).
 
 use std::path::Path;
 use std::time::Duration;
@@ -16,14 +16,14 @@ use crate::stack::card::Card;
 use crate::target::Spawned;
 use crate::verdict::{Judged, Verdict, check};
 
-/// How long an answer may take.
+/// Timeout for a response.
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
-/// How long what the user is shown may lag behind what was said on a wire.
+/// Maximum lag between an event on the wire and the state shown to the user.
 const SHOWN_WITHIN: Duration = Duration::from_secs(4);
-/// What no target has.
+/// A request name that no target implements.
 const NO_SUCH_THING: &str = "no-such-thing-5f0c";
 
-/// A channel with a target.
+/// A connection to a target's control channel.
 #[derive(Debug)]
 pub struct Control {
     read: BufReader<OwnedReadHalf>,
@@ -32,29 +32,30 @@ pub struct Control {
     log: Log,
 }
 
-/// A target of a case's own, and the user who sits before it.
+/// A case's own target, with the control channel that acts as its user.
 #[derive(Debug)]
 pub struct Operated {
     /// Its process.
     pub spawned: Spawned,
-    /// What its user does and is shown.
+    /// Its control channel.
     pub control: Control,
 }
 
-/// What a target answers that it did not do.
+/// An error response from the target.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Declined {
     /// `unsupported`, `unknown` or `refused`.
     pub error: String,
-    /// For people.
+    /// A human-readable reason.
     pub why: String,
 }
 
 impl Control {
-    /// Connects, and sees that it is a channel that does not say yes to everything.
+    /// Connects, and verifies that the channel rejects an unknown request.
     ///
     /// # Errors
-    /// A failure when it is none.
+    ///
+    /// A failure if it is not a valid control channel.
     pub async fn connect(path: &Path, log: Log) -> Result<Self, Verdict> {
         let stream = UnixStream::connect(path).await.map_err(|error| {
             Verdict::Fail(format!("no control channel, although --spawn has {{control}}: {error}"))
@@ -69,10 +70,11 @@ impl Control {
         }
     }
 
-    /// Asks for something.
+    /// Sends a request and returns the target's response.
     ///
     /// # Errors
-    /// A verdict when the channel does not answer as it should.
+    ///
+    /// A verdict if the channel violates the protocol.
     pub async fn ask(
         &mut self,
         what: &str,
@@ -105,10 +107,11 @@ impl Control {
         Ok(Ok(answer["ok"].clone()))
     }
 
-    /// Has something done.
+    /// Sends a request that must succeed.
     ///
     /// # Errors
-    /// `not-tested` where the target cannot do it; a failure when it does not.
+    ///
+    /// `not-tested` if the target does not support it; a failure on any other error.
     pub async fn have(&mut self, what: &str, arguments: Value) -> Result<Value, Verdict> {
         self.ask(what, arguments).await?.map_err(|declined| match declined.error.as_str() {
             "unsupported" => Verdict::NotTested(format!("the target cannot {what}")),
@@ -116,9 +119,10 @@ impl Control {
         })
     }
 
-    /// The target's contact card.
+    /// Returns the target's contact card.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn card(&mut self) -> Result<Card, Verdict> {
         let answer = self.have("card.export", json!({})).await?;
@@ -127,9 +131,10 @@ impl Control {
             .map_err(|refusal| Verdict::Fail(format!("cannot get the target's card: {refusal}")))
     }
 
-    /// The user writes to somebody; gives the message's id.
+    /// Sends a text as the user and returns the message id.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn send(&mut self, to: &Person, text: &str) -> Result<[u8; 32], Verdict> {
         let arguments = json!({"identity": hex(&to.identity()), "text": text});
@@ -138,9 +143,10 @@ impl Control {
         id.try_into().map_err(|_| Verdict::Fail("a message_id must have 32 bytes".to_owned()))
     }
 
-    /// What the user is shown of a message: the state's word, and how many have it.
+    /// Returns a message's displayed state and the number of peers that have it.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn state(&mut self, message_id: &[u8; 32]) -> Result<(String, u64), Verdict> {
         let answer = self.have("state", json!({"message_id": hex(message_id)})).await?;
@@ -148,10 +154,11 @@ impl Control {
         Ok((word, answer["handed"].as_u64().unwrap_or_default()))
     }
 
-    /// Waits until a message is shown like this.
+    /// Waits until a message is shown in the given state.
     ///
     /// # Errors
-    /// A failure when it is not, in 4 s.
+    ///
+    /// A failure if that does not happen within 4 s.
     pub async fn shows(&mut self, message_id: &[u8; 32], word: &str) -> Judged {
         let until = Instant::now() + SHOWN_WITHIN;
         loop {
@@ -160,22 +167,24 @@ impl Control {
                 return Ok(());
             }
             check(Instant::now() < until, || format!("shown as {shown} instead of {word}"))?;
-            // The condition is the word; this only keeps the loop from spinning.
+            // The loop ends on the state; the sleep only avoids spinning.
             sleep(Duration::from_millis(20)).await;
         }
     }
 
-    /// What is asked about one person.
+    /// Sends a request whose argument is a person's identity.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn about(&mut self, what: &str, who: &Person) -> Result<Value, Verdict> {
         self.have(what, json!({"identity": hex(&who.identity())})).await
     }
 
-    /// The texts that were stored of somebody, in order.
+    /// Returns the stored texts from a person, in order.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn inbox(&mut self, who: &Person) -> Result<Vec<String>, Verdict> {
         let answer = self.about("inbox", who).await?;
@@ -183,27 +192,30 @@ impl Control {
         Ok(texts.filter_map(|message| message["text"].as_str().map(str::to_owned)).collect())
     }
 
-    /// How many messages of somebody the user is told to be missing.
+    /// Returns the number of a person's messages that are shown as missing.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn missing(&mut self, who: &Person) -> Result<u64, Verdict> {
         Ok(self.about("missing", who).await?["count"].as_u64().unwrap_or_default())
     }
 
-    /// One of the target's counters.
+    /// Returns one of the target's counters.
     ///
     /// # Errors
-    /// As [`Self::have`]; `not-tested` where the target does not count that.
+    ///
+    /// As [`Self::have`]; `not-tested` if the target has no such counter.
     pub async fn counter(&mut self, name: &str) -> Result<u64, Verdict> {
         let answer = self.have("counters", json!({})).await?;
         let none = || Verdict::NotTested(format!("the target has no counter {name}"));
         answer[name].as_u64().ok_or_else(none)
     }
 
-    /// The identities of open requests.
+    /// Returns the identities of pending requests.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn requests(&mut self) -> Result<Vec<String>, Verdict> {
         let answer = self.have("requests.list", json!({})).await?;
@@ -212,7 +224,7 @@ impl Control {
     }
 }
 
-/// As the channel writes bytes.
+/// Encodes bytes as hex, as the channel expects.
 #[must_use]
 pub fn hex(bytes: &[u8]) -> String {
     HEXLOWER.encode(bytes)

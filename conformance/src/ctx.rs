@@ -1,4 +1,4 @@
-//! What a case is given.
+//! The context passed to each case.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -14,29 +14,30 @@ use crate::stack::crypto::Rng;
 use crate::target::{Program, Spawned};
 use crate::verdict::{Judged, Verdict};
 
-/// What a case has to work with.
+/// The context of a running case.
 #[derive(Debug)]
 pub struct Ctx {
-    /// Where the target listens.
+    /// The target's address.
     pub target: SocketAddr,
-    /// Choices: the same for the same seed.
+    /// Seeded generator for choices.
     pub choose: Rng,
-    /// Nonces and keys: never twice the same, so that a target that remembers is not misled.
+    /// Generator for nonces and keys. It differs on every run, so that state from earlier runs does
+    /// not affect the target.
     pub fresh: Rng,
-    /// How long one answer may take.
+    /// Timeout for one response.
     pub deadline: Duration,
-    /// What went over the wire.
+    /// The transcript of the wire traffic.
     pub log: Log,
-    /// Starts more targets, where the suite was told how.
+    /// Launcher for more targets, if the suite was given a command.
     pub program: Option<Arc<Program>>,
-    /// What the target says is smaller than the documents' numbers.
+    /// Limits that the target declares to be lower than the spec's.
     pub limits: Arc<BTreeMap<String, u64>>,
-    /// What the clocks of the case's own target are ahead of ours, ms.
+    /// Offset by which the clocks of the case's own target are ahead of ours, in ms.
     pub ahead: u64,
 }
 
 impl Ctx {
-    /// A context of its own for a case.
+    /// Creates the context for a case.
     #[must_use]
     pub fn new(target: SocketAddr, seed: u64, deadline: Duration, case: &str) -> Self {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_nanos();
@@ -52,34 +53,36 @@ impl Ctx {
         }
     }
 
-    /// A limit of the target: the documents' number, or the smaller one of its features file.
+    /// Returns a limit of the target: the spec's value, or a lower one from its features file.
     #[must_use]
     pub fn limit(&self, name: &str, documents: u64) -> u64 {
         self.limits.get(name).map_or(documents, |own| documents.min(*own))
     }
 
-    /// The wall clock, ms; that of the target where the case has moved it.
+    /// Returns the wall-clock time in ms, including any advance of the target's clock.
     #[must_use]
     pub fn now(&self) -> u64 {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         u64::try_from(now.as_millis()).unwrap_or(u64::MAX).saturating_add(self.ahead)
     }
 
-    /// What starts targets.
+    /// Returns the target launcher.
     ///
     /// # Errors
-    /// `not-tested` when the suite was not told how to start one.
+    ///
+    /// `not-tested` if the suite was not given a command to start targets.
     pub fn program(&self) -> Result<Arc<Program>, Verdict> {
         let lacking = || Verdict::NotTested("needs --spawn".to_owned());
         self.program.clone().ok_or_else(lacking)
     }
 
-    /// A target of the case's own, new, with what is said of
-    /// `settings` in annex-targets.md, section 4; it ends with the value.
+    /// Starts a fresh target for this case, with `settings` as in annex-targets.md, section 4. It
+    /// stops when the result is dropped.
     ///
     /// # Errors
-    /// `not-tested` when the suite was not told how to start one or to set it up; a failure
-    /// when it does not start.
+    ///
+    /// `not-tested` if the suite cannot start or configure a target; a failure if the target does
+    /// not start.
     pub async fn own_target(&mut self, settings: &Value) -> Result<Spawned, Verdict> {
         let program = self.program()?;
         let wanted = settings.as_object().is_some_and(|map| !map.is_empty());
@@ -98,7 +101,8 @@ impl Ctx {
     /// The same, with its control channel.
     ///
     /// # Errors
-    /// As [`Self::own_target`], and when the channel is not what the annex has.
+    ///
+    /// As [`Self::own_target`], and if the channel does not conform to the annex.
     pub async fn own_user(&mut self, settings: &Value) -> Result<Operated, Verdict> {
         if self.program.as_ref().is_none_or(|program| !program.takes("control")) {
             let text = "the --spawn command has no {control}";
@@ -109,7 +113,7 @@ impl Ctx {
         Ok(Operated { spawned, control })
     }
 
-    /// A plan for a person's usual device, in a new start.
+    /// Returns a plan for a person's usual device, with a new instance id.
     pub fn plan<'a>(&mut self, person: &'a Person) -> Plan<'a> {
         Plan {
             person,
@@ -120,20 +124,22 @@ impl Ctx {
         }
     }
 
-    /// Dials.
+    /// Dials the target.
     ///
     /// # Errors
-    /// A verdict when not even a connection can be made.
+    ///
+    /// A verdict if the TCP connection fails.
     pub async fn dial(&mut self, plan: &Plan<'_>) -> Result<Reached, Verdict> {
         dial(self.target, plan, &mut self.fresh, self.deadline, &self.log)
             .await
             .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))
     }
 
-    /// An honest link.
+    /// Establishes an honest link.
     ///
     /// # Errors
-    /// A verdict that says how far it came.
+    ///
+    /// A verdict that says how far the handshake got.
     pub async fn link(&mut self, person: &Person) -> Result<Box<Link>, Verdict> {
         let plan = self.plan(person);
         match self.dial(&plan).await? {
@@ -147,10 +153,11 @@ impl Ctx {
         }
     }
 
-    /// What holds after every negative case: somebody else is served.
+    /// Checks that a fresh peer is still served, as required after every negative case.
     ///
     /// # Errors
-    /// A verdict when nobody is.
+    ///
+    /// A verdict if it is not.
     pub async fn still_serves(&mut self) -> Result<(), Verdict> {
         self.log.add(crate::peer::Direction::Note, "checking that a fresh connection works", &[]);
         let person = Person::stranger(&mut self.fresh);
@@ -161,7 +168,7 @@ impl Ctx {
     }
 }
 
-/// A verdict for an honest peer that is not served: a time-out alone decides nothing.
+/// Returns the verdict for an honest peer that is not served. A timeout alone is inconclusive.
 #[must_use]
 pub fn unserved(text: &str, ended: &Ended) -> Verdict {
     match ended {
@@ -171,9 +178,10 @@ pub fn unserved(text: &str, ended: &Ended) -> Verdict {
 }
 
 impl Control {
-    /// Lets time go by for the target, and for the case with it.
+    /// Advances the target's clocks, and the case's with them.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn advance(&mut self, ctx: &mut Ctx, ms: u64) -> Judged {
         self.have("clock.advance", json!({"ms": ms})).await?;
@@ -181,9 +189,10 @@ impl Control {
         Ok(())
     }
 
-    /// Sets the target's wall clock alone to so much from where the case's stands.
+    /// Sets only the target's wall clock, to the case's time plus `by`.
     ///
     /// # Errors
+    ///
     /// As [`Self::have`].
     pub async fn set_clock(&mut self, ctx: &Ctx, by: i64) -> Judged {
         let unix_ms = ctx.now().saturating_add_signed(by);
@@ -192,10 +201,12 @@ impl Control {
 }
 
 impl Operated {
-    /// SIGKILL, a start with what was stored, and a new channel. The clocks are right again.
+    /// Sends SIGKILL, restarts the target on its stored data, and reconnects the channel. This
+    /// resets the clocks.
     ///
     /// # Errors
-    /// A failure when it does not start.
+    ///
+    /// A failure if it does not start.
     pub async fn restart(&mut self, ctx: &mut Ctx) -> Judged {
         let started = self.spawned.restart().await;
         started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;

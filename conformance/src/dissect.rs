@@ -1,33 +1,33 @@
-//! Names the fields of what went over the wire, for people who read a report.
+//! Dissects wire data into named fields, for reports.
 //!
-//! It judges nothing: bytes that are no layout come out as far as they can be read,
-//! and the rest as they are.
+//! It validates nothing: malformed input is dissected as far as possible, and the rest is shown
+//! raw.
 
 mod layouts;
 
 use data_encoding::HEXLOWER;
 
-#[allow(clippy::type_complexity)] // it is generated, and read here alone
+#[allow(clippy::type_complexity)] // generated, and used only here
 mod table {
     include!(concat!(env!("OUT_DIR"), "/fields.rs"));
 }
 
-/// A run of bytes with a name.
+/// A named range of bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Part {
-    /// Where it begins.
+    /// Its offset.
     pub at: usize,
-    /// How many bytes.
+    /// Its length in bytes.
     pub length: usize,
-    /// How deep it lies in other fields.
+    /// Its nesting depth.
     pub depth: usize,
     /// The field's name in `spec/` or `proto/`.
     pub name: String,
-    /// What it says, where that is more than its bytes.
+    /// Its decoded value, if that adds anything to the bytes.
     pub value: String,
 }
 
-/// The parts of what a transcript says was sent or received, in order and without gaps.
+/// Dissects a transcript entry into parts, in order and without gaps.
 #[must_use]
 pub fn parts(what: &str, bytes: &[u8]) -> Vec<Part> {
     let mut walk = Walk { bytes, at: 0, end: bytes.len(), depth: 0, parts: Vec::new() };
@@ -48,7 +48,7 @@ pub fn parts(what: &str, bytes: &[u8]) -> Vec<Part> {
     walk.parts
 }
 
-/// Whether bytes begin with a frame that fits into them.
+/// Returns true if the bytes appear to start with a frame.
 fn frame_starts(bytes: &[u8]) -> bool {
     let Some(head) = bytes.first_chunk::<6>() else { return false };
     let length = u32::from_be_bytes([head[0], head[1], head[2], head[3]]) as usize;
@@ -67,14 +67,15 @@ fn enum_word(kind: &str, value: u64) -> Option<&'static str> {
     values.iter().find(|(number, _)| u64::try_from(*number) == Ok(value)).map(|(_, word)| *word)
 }
 
-/// The message of a frame type, as `proto/` names both: `FRAME_TYPE_MSG` is `Msg`.
+/// Returns the message name for a frame type, by the convention in `proto/`: `FRAME_TYPE_MSG` is
+/// `Msg`.
 fn frame_name(kind: u16) -> Option<String> {
     let word = enum_word("FrameType", u64::from(kind))?.strip_prefix("FRAME_TYPE_")?;
     let (first, rest) = word.split_at(1);
     (kind != 0).then(|| first.to_owned() + &rest.to_ascii_lowercase())
 }
 
-/// A cursor that gives names to what it passes.
+/// A cursor that names the bytes it consumes.
 struct Walk<'a> {
     bytes: &'a [u8],
     at: usize,
@@ -94,7 +95,7 @@ impl<'a> Walk<'a> {
         self.at += length;
     }
 
-    /// So many bytes under a name; fewer where there are fewer, and then `None`.
+    /// Consumes `length` bytes as a named part. If fewer remain, consumes those and returns `None`.
     fn take(&mut self, length: usize, name: &str) -> Option<&'a [u8]> {
         let left = self.left();
         if left.len() < length {
@@ -107,7 +108,7 @@ impl<'a> Walk<'a> {
         Some(&left[..length])
     }
 
-    /// A big-endian number under a name.
+    /// Consumes a big-endian number as a named part.
     fn number(&mut self, length: usize, name: &str) -> Option<u64> {
         let bytes = self.take(length, name)?;
         let value = bytes.iter().fold(0, |sum: u64, byte| sum << 8 | u64::from(*byte));
@@ -115,7 +116,7 @@ impl<'a> Walk<'a> {
         Some(value)
     }
 
-    /// What the last part says.
+    /// Sets the value of the last part.
     fn say(&mut self, value: String) {
         if let Some(last) = self.parts.last_mut() {
             last.value = value;
@@ -129,7 +130,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Walks inside of the next `length` bytes, all of which have a name then.
+    /// Runs `walk` on the next `length` bytes, and names whatever it leaves over.
     fn within(&mut self, length: usize, walk: impl FnOnce(&mut Self)) {
         let (end, depth) = (self.end, self.depth);
         self.end = self.at + length.min(self.left().len());
@@ -195,7 +196,7 @@ impl<'a> Walk<'a> {
         Some(value)
     }
 
-    /// The fields of a protobuf message, by its name in `proto/`.
+    /// Dissects a protobuf message, given its name in `proto/`.
     fn message(&mut self, name: &str) {
         let fields = message(name).unwrap_or_default();
         while !self.left().is_empty() {
@@ -230,7 +231,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Makes one part of two: tag and value of a small field.
+    /// Merges the tag and value of a small field into one part.
     fn merge(&mut self, start: usize) {
         let tail = self.parts.split_off(start + 1);
         if let (Some(head), Some(last)) = (self.parts.last_mut(), tail.last()) {
@@ -239,7 +240,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// The content of a field with a length.
+    /// Dissects the content of a length-delimited field.
     fn inside(&mut self, message_name: &str, field: &str, kind: &str) {
         match (message_name, field) {
             (_, "envelope") if kind.is_empty() => self.envelope(),
@@ -251,7 +252,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// A number, and as a time where it is one.
+/// Formats a number, adding the date if it is a timestamp.
 fn number_text(name: &str, value: u64) -> String {
     const TIMES: &[&str] = &[
         "now",
@@ -265,7 +266,7 @@ fn number_text(name: &str, value: u64) -> String {
         "your_card_seq",
         "registered_until",
     ];
-    // After 2020 in ms; a sequence may be any number.
+    // Only values after 2020, in ms, since a sequence may be any number.
     if TIMES.contains(&name) && (1_577_836_800_000..32_503_680_000_000).contains(&value) {
         format!("{value} = {}", utc(value))
     } else {
@@ -273,11 +274,11 @@ fn number_text(name: &str, value: u64) -> String {
     }
 }
 
-/// Milliseconds since 1970 as a date in UTC.
+/// Formats Unix milliseconds as a UTC date.
 #[must_use]
 pub fn utc(ms: u64) -> String {
     let (seconds, days) = (ms / 1000 % 86_400, ms / 86_400_000);
-    // Civil date of a day number; eras of 400 years that begin on 1 March.
+    // Days-to-civil-date conversion, using 400-year eras that begin on 1 March.
     let shifted = days + 719_468;
     let (era, day) = (shifted / 146_097, shifted % 146_097);
     let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
@@ -289,7 +290,7 @@ pub fn utc(ms: u64) -> String {
     format!("{year}-{month_number:02}-{date:02} {hour:02}:{minute:02}:{second:02}Z")
 }
 
-/// Bytes as hexadecimal pairs, sixteen on a line.
+/// Formats bytes as hex, sixteen per line.
 #[must_use]
 pub fn hex_lines(bytes: &[u8]) -> Vec<String> {
     let pairs = |chunk: &[u8]| {

@@ -1,4 +1,4 @@
-//! What a target says of itself (`spec/annex-targets.md`, section 6).
+//! The features that a target declares (`spec/annex-targets.md`, section 6).
 
 use std::collections::BTreeMap;
 
@@ -8,28 +8,29 @@ use crate::case::Case;
 use crate::role::Role;
 use crate::spec;
 
-/// The groups of cases that can be absent, and `links`, which cannot.
+/// The feature groups. All but `links` may be absent.
 pub const GROUPS: &[&str] =
     &["links", "discovery", "mdns", "gossip", "carrying", "requests", "relays", "tor", "relay"];
 
-/// A features file. Without one a target is said to do everything.
+/// A features file. Without one, a target is assumed to implement everything.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Features {
-    /// What the target is.
+    /// The target's role.
     pub role: Option<Role>,
     /// Groups of cases that are not run.
     pub absent: Vec<String>,
-    /// Requirements that it does not keep, each with its reason.
+    /// Requirements that it does not meet, each with its reason.
     pub keeps_not: BTreeMap<String, String>,
-    /// What is smaller than the documents' numbers.
+    /// Limits that are lower than the spec's.
     pub limits: BTreeMap<String, u64>,
 }
 
 impl Features {
-    /// Reads a file's text.
+    /// Parses a features file.
     ///
     /// # Errors
-    /// A line that says what is wrong.
+    ///
+    /// A one-line description of the problem.
     pub fn read(text: &str) -> Result<Self, String> {
         let table: Table = text.parse().map_err(|error: toml::de::Error| error.to_string())?;
         let mut features = Self::default();
@@ -61,7 +62,7 @@ impl Features {
         }
     }
 
-    /// Which of the groups that a case needs the target says that it lacks.
+    /// Returns a group that the case needs and the target lacks, if any.
     #[must_use]
     pub fn lacks(&self, case: &Case) -> Option<&str> {
         let needed = groups_of(case);
@@ -69,8 +70,8 @@ impl Features {
     }
 }
 
-/// The groups that a case needs, as far as they can be absent: those of what it does, and that
-/// of the document in which its requirement stands.
+/// Returns the optional groups that a case needs: those it exercises, and that of its requirement's
+/// document.
 #[must_use]
 pub fn groups_of(case: &Case) -> Vec<&'static str> {
     if case.role == Role::Relay {
@@ -86,7 +87,7 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "carry" => vec!["carrying"],
         "request" | "ask" | "contacts" => vec!["requests"],
         "relays" => vec!["relays"],
-        // What goes through Tor goes to a relay.
+        // Traffic through Tor goes to a relay.
         "tor" => vec!["tor", "relays"],
         _ => vec!["gossip"],
     };
@@ -171,7 +172,7 @@ mod tests {
         assert!(wrong("role = \"both\"").contains("role"));
     }
 
-    /// The ids of the cases that are not run when this group is absent.
+    /// Returns the ids of the cases that are skipped when this group is absent.
     fn without(group: &str) -> BTreeSet<&'static str> {
         let absent = vec![group.to_owned()];
         let features = Features { absent, ..Features::default() };

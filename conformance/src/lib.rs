@@ -1,11 +1,10 @@
-//! The conformance suite of torTalk.
+//! The torTalk conformance suite.
 //!
-//! It plays sender, recipient, third node and relay client towards a program
-//! that it knows nothing about but a port, and says which sentence of `spec/`
-//! that program breaks. It is written from `spec/`, `proto/` and `spec/vectors`
-//! and shares no code with the programs of this repository, so where the two
-//! differ, one of them or the document is wrong. It never believes a target: what
-//! is not seen on the wire is not tested, and is said so.
+//! It acts as sender, recipient, third node and relay client towards a program of which it knows
+//! only the port, and reports which requirements of `spec/` that program violates. It is written
+//! from `spec/`, `proto/` and `spec/vectors` and shares no code with this repository's programs, so
+//! any disagreement is a bug in one of them or in the spec. It never trusts a target: anything that
+//! cannot be observed on the wire is reported as untested.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,7 +1,7 @@
-//! The program `conformance`; see `README.md` beside it.
+//! The `conformance` binary; see the crate's `README.md`.
 #![forbid(unsafe_code)]
 
-/// Prints a line. Whoever has closed the other end of a pipe does not want it.
+/// Prints a line, ignoring a closed pipe.
 macro_rules! say {
     ($($text:tt)*) => {{
         use std::io::Write as _;
@@ -157,7 +157,7 @@ async fn main() -> ExitCode {
         Ok(cli) => cli,
         Err(error) => {
             let fine = !error.use_stderr();
-            // Nobody reads what could not be printed.
+            // A print error cannot be reported anywhere.
             let _printed = error.print();
             return ExitCode::from(if fine { 0 } else { Exit::Usage.code() });
         }

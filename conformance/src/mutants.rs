@@ -1,12 +1,12 @@
-//! What the suite is measured by: faults of this repository's programs, and the cases that
-//! have to notice them (`mutants/`; run by `cargo xtask mutants`).
+//! The mutants of this repository's programs, which measure the suite's strength, and the cases
+//! that must kill them (`mutants/`; run by `cargo xtask mutants`).
 
 use std::collections::BTreeMap;
 
 use crate::case::Case;
 use crate::spec::Level;
 
-/// The declarations, a file for each document.
+/// The declarations, one file per spec document.
 pub const DECLARED: &[&str] = &[
     include_str!("../mutants/conventions.toml"),
     include_str!("../mutants/identity.toml"),
@@ -25,30 +25,31 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/versioning.toml"),
 ];
 
-/// A fault that a program was given.
+/// A deliberate bug in a program.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mutant {
     /// Its name in the code.
     pub name: String,
     /// `node` or `relay`.
     pub target: String,
-    /// The cases that have to fail.
+    /// The cases that must fail.
     pub kills: Vec<String>,
 }
 
-/// What breaks one requirement.
+/// The mutants for one requirement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Broken {
-    /// The faults.
+    /// The mutants.
     pub mutants: Vec<Mutant>,
-    /// Why no fault of its own can be made.
+    /// The reason it cannot have a mutant of its own.
     pub none: Option<String>,
 }
 
-/// Reads the declarations: what breaks each requirement, by its id.
+/// Parses the declarations into each requirement's mutants, by id.
 ///
 /// # Errors
-/// A line that says what is wrong with them.
+///
+/// A one-line description of the problem.
 pub fn declared(texts: &[&str]) -> Result<BTreeMap<String, Broken>, String> {
     let mut all = BTreeMap::<String, Broken>::new();
     for text in texts {
@@ -73,14 +74,14 @@ pub fn declared(texts: &[&str]) -> Result<BTreeMap<String, Broken>, String> {
     Ok(all)
 }
 
-/// How many faults there are.
+/// Returns the number of mutants.
 #[must_use]
 pub fn count() -> usize {
     let all = declared(DECLARED).unwrap_or_default();
     all.values().map(|broken| broken.mutants.len()).sum()
 }
 
-/// Requirement, cases and mutants, for each MUST that a case judges, and their count.
+/// Renders a table of the cases and mutants for each tested MUST, with totals.
 #[must_use]
 pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
     let mut text = String::new();
@@ -116,7 +117,7 @@ pub fn table(cases: &[Case], declared: &BTreeMap<String, Broken>) -> String {
     if open.is_empty() { text } else { text + &format!("\nopen: {}", open.join(" ")) }
 }
 
-/// Each MUST that a case judges, with its cases.
+/// Returns each tested MUST with its cases.
 fn judged(cases: &[Case]) -> BTreeMap<&str, Vec<&str>> {
     let mut judged = BTreeMap::<&str, Vec<&str>>::new();
     for case in cases.iter().filter(|case| case.level() == Level::Must) {

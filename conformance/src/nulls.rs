@@ -1,7 +1,9 @@
-//! Targets that implement nothing, or nearly: what a case does not tell from a right program.
+//! Null targets implement nothing, or almost nothing. They reveal cases that cannot tell such a
+//! target from a correct one.
 //!
-//! Each is served on loopback and every wire case runs against it, sanity or not. The cases
-//! that may pass stand in `null-targets.toml`; a new one there is a weak oracle.
+//! Each is served on loopback, and every wire case runs against it, regardless of the sanity check.
+//! The cases that may pass are listed in `null-targets.toml`; a new entry there indicates a weak
+//! oracle.
 
 mod serve;
 
@@ -24,24 +26,24 @@ use crate::{cases, relay_client, runner};
 /// The cases that each null target may pass.
 pub const ALLOWED: &str = include_str!("../null-targets.toml");
 
-/// What a null target does with a connection.
+/// A null target's handling of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
-    /// Closes it at once.
+    /// Closes it immediately.
     Closes,
-    /// Reads everything and says nothing.
+    /// Reads everything and sends nothing.
     Silent,
-    /// Sends everything back.
+    /// Echoes everything.
     Echoes,
-    /// Does not even accept it.
+    /// Never accepts it.
     Mute,
-    /// A node of version 2.
+    /// Acts as a node of version 2.
     OtherVersion,
-    /// A node that comes up and then says yes to everything.
+    /// Completes the handshake and then accepts everything.
     NodeYes,
-    /// A node that comes up and then closes on everything.
+    /// Completes the handshake and then closes on any frame.
     NodeNo,
-    /// Answers HTTP/1.1 200 to whatever comes.
+    /// Answers everything with HTTP/1.1 200.
     Http1,
     /// gRPC: OK and an empty message to every call.
     RelayYes,
@@ -52,13 +54,13 @@ pub enum Kind {
 /// One null target.
 #[derive(Debug)]
 pub struct Null {
-    /// In `null-targets.toml`.
+    /// Its name in `null-targets.toml`.
     pub name: &'static str,
-    /// What it is taken for.
+    /// The role it is tested as.
     pub role: Role,
-    /// What it does.
+    /// Its behaviour.
     pub kind: Kind,
-    /// The same in words.
+    /// A description of its behaviour.
     pub about: &'static str,
 }
 
@@ -66,7 +68,7 @@ const fn null(name: &'static str, role: Role, kind: Kind, about: &'static str) -
     Null { name, role, kind, about }
 }
 
-/// All of them.
+/// All null targets.
 #[rustfmt::skip] // a table
 pub const NULLS: &[Null] = &[
     null("node-closes", Role::Node, Kind::Closes, "closes immediately"),
@@ -87,21 +89,22 @@ pub const NULLS: &[Null] = &[
     null("relay-no", Role::Relay, Kind::RelayNo, "answers every call with INVALID_ARGUMENT"),
 ];
 
-/// What came of one.
+/// The results for one null target.
 #[derive(Debug)]
 pub struct Found {
-    /// How many cases ran.
+    /// Number of cases run.
     pub cases: usize,
-    /// Those that passed, sorted.
+    /// The cases that passed, sorted.
     pub passed: Vec<&'static str>,
-    /// For all.
+    /// Total duration.
     pub took: Duration,
 }
 
-/// Reads `null-targets.toml`: the cases by the name of the target that may pass them.
+/// Parses `null-targets.toml` into the cases that may pass, by target name.
 ///
 /// # Errors
-/// A line that says what is wrong.
+///
+/// A one-line description of the problem.
 pub fn allowed(text: &str) -> Result<BTreeMap<String, Vec<String>>, String> {
     let table: toml::Table = text.parse().map_err(|error| format!("null-targets.toml: {error}"))?;
     let all = cases::all();
@@ -121,20 +124,22 @@ pub fn allowed(text: &str) -> Result<BTreeMap<String, Vec<String>>, String> {
     Ok(allowed)
 }
 
-/// Serves one on loopback until the process ends.
+/// Serves a null target on loopback until the process exits.
 ///
 /// # Errors
-/// When no port is free.
+///
+/// If no port is free.
 pub fn start(kind: Kind) -> io::Result<SocketAddr> {
     serve::start(kind)
 }
 
-/// Runs every quick wire case against one.
+/// Runs every wire case that is not slow against a null target.
 ///
 /// # Errors
-/// When no port of loopback is free.
+///
+/// If no loopback port is free.
 pub async fn run(null: &Null) -> io::Result<Found> {
-    // One that answers at all gets the time to do so on a busy machine.
+    // Targets that respond at all get enough time to do so on a busy host.
     let (deadline, at_once) = match null.kind {
         Kind::NodeYes | Kind::NodeNo | Kind::RelayYes | Kind::RelayNo => (800, 24),
         _ => (150, 64),
@@ -152,14 +157,14 @@ pub async fn run(null: &Null) -> io::Result<Found> {
     Ok(Found { cases: count, passed, took: started.elapsed() })
 }
 
-/// The ids of those that pass.
+/// Runs the cases and returns the ids of those that pass.
 async fn each(
     chosen: Vec<Case>,
     target: SocketAddr,
     deadline: Duration,
     at_once: usize,
 ) -> Vec<&'static str> {
-    /// Some cases wait on purpose; whatever needs longer than this has not passed.
+    /// Some cases wait on purpose; one that takes longer than this has not passed.
     const MOST: Duration = Duration::from_secs(12);
     let places = Arc::new(Semaphore::new(at_once));
     let mut handles = Vec::new();

@@ -1,4 +1,4 @@
-//! A scripted peer on a link with the target, which can deviate by name.
+//! A scripted link peer that can deviate from the protocol in named ways.
 
 mod answer;
 mod codec;

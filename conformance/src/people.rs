@@ -1,44 +1,44 @@
-//! The suite's people, whose seeds anybody can compute.
+//! The suite's test identities, whose seeds are publicly derivable.
 
 use crate::stack::card::{Card, ContactPart, MailboxEntry, SealingEntry};
 use crate::stack::crypto::{Rng, blake2b_256, public};
 use crate::stack::proofs::sign_owner;
 use crate::stack::seal::SealingKey;
 
-/// Whom a node under test has accepted before a run (`spec/annex-targets.md`).
+/// Contacts that a node under test has accepted before a run (`spec/annex-targets.md`).
 pub const CONTACTS: [&str; 3] = ["ada", "ben", "cyr"];
 
-/// Whom it has accepted and then blocked.
+/// The contact that it has accepted and then blocked.
 pub const BLOCKED: &str = "dan";
 
-/// When the published cards were made: 2026-01-01T00:00:00Z.
+/// Creation time of the published cards: 2026-01-01T00:00:00Z.
 pub const PUBLISHED_AT: u64 = 1_767_225_600_000;
 
 const DAY_MS: u64 = 24 * crate::stack::envelope::HOUR_MS;
 
-/// Somebody with all their secrets.
+/// A test identity with all its secrets.
 #[derive(Debug, Clone)]
 pub struct Person {
-    /// What they call themselves.
+    /// The display name.
     pub name: String,
-    /// Of the identity key.
+    /// Seed of the identity key.
     pub identity_seed: [u8; 32],
-    /// Of the mailbox for strangers.
+    /// Seed of the mailbox for strangers.
     pub intro_seed: [u8; 32],
-    /// Of the mailbox for contacts.
+    /// Seed of the mailbox for contacts.
     pub contact_seed: [u8; 32],
-    /// Of the sealing key.
+    /// Seed of the sealing key.
     pub sealing_seed: [u8; 32],
-    /// Makes stamps.
+    /// Key for computing stamps.
     pub deposit_key: [u8; 32],
-    /// Opens the contact card at relays.
+    /// Key that decrypts the contact card at relays.
     pub read_key: [u8; 32],
-    /// The only device.
+    /// The id of the only device.
     pub device_id: [u8; 8],
 }
 
 impl Person {
-    /// Somebody whose secrets are published: `BLAKE2b-256("tortalk target " ‖ who ‖ " " ‖ use)`.
+    /// Returns a person with published secrets: `BLAKE2b-256("tortalk target " ‖ who ‖ " " ‖ use)`.
     #[must_use]
     pub fn published(who: &str) -> Self {
         Self::of(who.to_owned(), |purpose| {
@@ -46,13 +46,13 @@ impl Person {
         })
     }
 
-    /// One of the three contacts, by any number.
+    /// Returns one of the three contacts, by `number` modulo three.
     #[must_use]
     pub fn contact(number: usize) -> Self {
         Self::published(CONTACTS[number % CONTACTS.len()])
     }
 
-    /// Somebody whom nobody has met.
+    /// Generates a new, random person.
     pub fn stranger(rng: &mut Rng) -> Self {
         Self::of("Stranger".to_owned(), |_| rng.array())
     }
@@ -70,19 +70,19 @@ impl Person {
         }
     }
 
-    /// The identity key.
+    /// Returns the identity key.
     #[must_use]
     pub fn identity(&self) -> [u8; 32] {
         public(&self.identity_seed)
     }
 
-    /// The sealing key.
+    /// Returns the sealing key.
     #[must_use]
     pub fn sealing_key(&self) -> SealingKey {
         SealingKey::new(&self.sealing_seed)
     }
 
-    /// The published card of a kind (0 intro, 1 contact), as bytes. Its key has ended.
+    /// Returns the encoded published card of a kind (0 intro, 1 contact). Its key has expired.
     #[must_use]
     pub fn published_card(&self, kind: u8) -> Vec<u8> {
         let mut card = self.card(kind, PUBLISHED_AT);
@@ -91,8 +91,8 @@ impl Person {
         card.signed(&self.identity_seed)
     }
 
-    /// The card of a kind (0 intro, 1 contact) as it is made at `now`: its key is
-    /// good from the day before that until 26 days after it.
+    /// Returns the card of a kind (0 intro, 1 contact) as created at `now`. Its key is valid from
+    /// the previous day until 26 days later.
     #[must_use]
     pub fn card(&self, kind: u8, now: u64) -> Card {
         let day = now - now % DAY_MS;
@@ -131,7 +131,7 @@ impl Person {
         }
     }
 
-    /// The same, as bytes.
+    /// The same, signed and encoded.
     #[must_use]
     pub fn card_bytes(&self, kind: u8, now: u64) -> Vec<u8> {
         self.card(kind, now).signed(&self.identity_seed)

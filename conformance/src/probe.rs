@@ -1,5 +1,5 @@
-//! What is asked before the cases: what the target is, and whether it claims to know what
-//! does not exist (`spec/annex-targets.md`, section 7).
+//! Probes that run before the cases: the target's role, and whether it claims to support things
+//! that do not exist (`spec/annex-targets.md`, section 7).
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -23,15 +23,16 @@ use crate::stack::noise::{Handshake, version_list};
 use crate::stack::{link::with_length, v1};
 use crate::verdict::Verdict;
 
-/// What a port speaks: HTTP/2 is a relay, an answer to a first handshake message a node.
-/// `None` when it speaks neither.
+/// Detects a port's role: a relay speaks HTTP/2, and a node answers a first handshake message.
+/// Returns `None` if it does neither.
 ///
 /// # Errors
-/// When no connection can be made.
+///
+/// If the connection fails.
 pub async fn role(target: SocketAddr, deadline: Duration) -> std::io::Result<Option<Role>> {
-    /// The preface, and SETTINGS without any.
+    /// The preface and an empty SETTINGS frame.
     const HTTP2: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
-    // A node takes the preface for a length that is out of range, and closes.
+    // A node reads the preface as an out-of-range length, and closes.
     let answer = ask(target, HTTP2, 9, deadline).await?;
     if answer.len() == 9 && answer[3] == 4 && answer[5..] == [0; 4] {
         return Ok(Some(Role::Relay));
@@ -45,7 +46,8 @@ pub async fn role(target: SocketAddr, deadline: Duration) -> std::io::Result<Opt
     Ok(is_node.then_some(Role::Node))
 }
 
-/// The first bytes that come back, at most `most`: until there is a whole answer or an end.
+/// Sends bytes and returns up to `most` bytes of the reply, reading until it is complete or the
+/// connection ends.
 async fn ask(
     target: SocketAddr,
     bytes: &[u8],
@@ -72,16 +74,17 @@ async fn ask(
             }
         }
     };
-    // Silence is an answer too, of a target that is neither.
+    // A timeout just means that the target has neither role.
     let _silent = timeout(deadline, reading).await;
     answer.truncate(length);
     Ok(answer)
 }
 
-/// What the target claims to know of things that do not exist; `None` when it claims nothing.
+/// Returns a description of anything nonexistent that the target claims to support, or `None`.
 ///
 /// # Errors
-/// A verdict when it cannot be asked.
+///
+/// A verdict if it cannot be probed.
 pub async fn invents(
     ctx: &mut Ctx,
     role: Role,
@@ -98,7 +101,7 @@ pub async fn invents(
     }
 }
 
-/// The control channel says `unsupported` to a request that does not exist.
+/// Checks that the control channel answers `unsupported` to a nonexistent request.
 async fn request(ctx: &mut Ctx, control: &Path) -> Result<Option<String>, Verdict> {
     let fault = |error: &dyn std::fmt::Display| {
         Verdict::Inconclusive(format!("cannot probe {}: {error}", control.display()))
@@ -118,13 +121,13 @@ async fn request(ctx: &mut Ctx, control: &Path) -> Result<Option<String>, Verdic
     Ok((!believed).then(|| format!("its control channel answers {name} with {}", line.trim())))
 }
 
-/// A frame of 0x7f00 is skipped in silence, one of 0xff00 ends the link.
+/// Checks that frame type 0x7f00 is silently skipped and that 0xff00 ends the link.
 async fn frames(ctx: &mut Ctx) -> Result<Option<String>, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let nonsense: [u8; 16] = ctx.fresh.array();
     let mut link = ctx.link(&person).await?;
     link.send_plain(&raw(0x7f00, &nonsense), "an undefined frame type").await;
-    // Twice: what it says to the frame may come after the first answer.
+    // Probe twice, because a reply to the frame may follow the first pong.
     let seen = match link.probe().await {
         Seen::Alive => link.probe().await,
         seen => seen,
@@ -184,7 +187,7 @@ mod tests {
 
     use super::*;
 
-    /// What is found of a control channel that gives this answer to everything.
+    /// Returns the probe's result for a control channel that always gives this response.
     async fn found(answer: &'static str) -> Result<Option<String>, Verdict> {
         let folder = tempfile::tempdir().expect("a folder for the test");
         let path = folder.path().join("control");

@@ -1,4 +1,4 @@
-//! Plays owners and depositors towards a relay (`spec/relay.md`).
+//! A relay client that acts as mailbox owner and depositor (`spec/relay.md`).
 
 use std::collections::BTreeMap;
 use std::iter::Cycle;
@@ -25,19 +25,19 @@ use crate::verdict::Verdict;
 
 static UNPACED: AtomicBool = AtomicBool::new(false);
 
-/// From now on [`pace`] waits no more: null targets have no rates.
+/// Disables [`pace`], because null targets have no rate limits.
 pub fn unpaced() {
     UNPACED.store(true, Ordering::Relaxed);
 }
 
-/// Addresses of loopback from which the suite calls in turn, so that it need not wait for the
-/// rate of one (RLY-61). Attackers have others.
+/// Loopback addresses that the suite uses in rotation, to avoid the per-address rate limit
+/// (RLY-61). Attackers use others.
 const SOURCES: Range<u8> = 20..26;
 
-/// Where the next client calls from; any address where the target is not on loopback, or
-/// the system has but one there.
+/// Returns the next client's source address, or `None` (any) if the target is not on loopback or
+/// the system has only one loopback address.
 fn next_source(target: SocketAddr) -> Option<IpAddr> {
-    // For each target by itself: a case counts on its next client having another address.
+    // Rotate per target, because cases rely on their next client having a different address.
     static NEXT: Mutex<BTreeMap<SocketAddr, Cycle<Range<u8>>>> = Mutex::new(BTreeMap::new());
     let mut next = NEXT.lock().unwrap_or_else(PoisonError::into_inner);
     let host = next.entry(target).or_insert_with(|| SOURCES.cycle()).next()?;
@@ -46,12 +46,13 @@ fn next_source(target: SocketAddr) -> Option<IpAddr> {
     usable.then_some(source)
 }
 
-/// Keeps the suite's calls of one address below the rate for one (RLY-61): 48 at once, and
-/// one in 70 ms after that.
+/// Keeps the suite's calls below the per-address rate limit (RLY-61): a burst of 48, then one every
+/// 70 ms.
 pub async fn pace(client: &Client) {
     const EACH: Duration = Duration::from_millis(70);
     const AT_ONCE: u32 = 48;
-    /// When all calls so far to a target from an address would be made, one in 70 ms.
+    /// For each target and source, the time by which all calls so far would be done at one per 70
+    /// ms.
     static MADE: Mutex<BTreeMap<(SocketAddr, Option<IpAddr>), Instant>> =
         Mutex::new(BTreeMap::new());
     if UNPACED.load(Ordering::Relaxed) {
@@ -68,39 +69,39 @@ pub async fn pace(client: &Client) {
     tokio::time::sleep(wait).await;
 }
 
-/// What became of an envelope.
+/// The result of depositing an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fate {
-    /// In a receipt that verifies, as new.
+    /// Listed as new in a valid receipt.
     Stored,
-    /// In a receipt that verifies, as known.
+    /// Listed as a duplicate in a valid receipt.
     Duplicate,
-    /// Refused; the number of the reason.
+    /// Refused, with this reason code.
     Refused(i32),
 }
 
 /// The owner of a mailbox.
 #[derive(Debug, Clone)]
 pub struct Owner {
-    /// Of the mailbox key.
+    /// Seed of the mailbox key.
     pub seed: [u8; 32],
-    /// Makes stamps.
+    /// Key for computing stamps.
     pub deposit_key: [u8; 32],
 }
 
 impl Owner {
-    /// Somebody new.
+    /// Generates a new owner.
     pub fn new(rng: &mut Rng) -> Self {
         Self { seed: rng.array(), deposit_key: rng.array() }
     }
 
-    /// The mailbox key.
+    /// Returns the mailbox key.
     #[must_use]
     pub fn mailbox(&self) -> [u8; 32] {
         public(&self.seed)
     }
 
-    /// An envelope for the mailbox that nobody can open, with its purge key.
+    /// Returns an undecryptable envelope for the mailbox, with its purge key.
     pub fn envelope(&self, now: u64, rng: &mut Rng) -> (Envelope, [u8; 32]) {
         let purge_key = rng.array();
         let envelope = Envelope {
@@ -117,7 +118,7 @@ impl Owner {
     }
 }
 
-/// What an owner does wrong in a proof.
+/// A deliberate defect in an owner's proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // each is one field
 pub enum ProofFault {
@@ -134,33 +135,35 @@ pub enum ProofFault {
     AckFirst,
 }
 
-/// A stream of an owner, proved.
+/// An owner's authenticated pull stream.
 #[derive(Debug)]
 pub struct Pulling {
     send: mpsc::Sender<v1::PullRequest>,
     answers: Streaming<v1::PullResponse>,
-    /// Of the sequences.
+    /// The epoch of the sequence numbers.
     pub epoch: Vec<u8>,
-    /// What `PullOpened` said, ms.
+    /// The registration expiry from `PullOpened`, in ms.
     pub registered_until: u64,
     deadline: Duration,
 }
 
 impl Pulling {
-    /// The relay's next step; `None` at the end of the stream.
+    /// Returns the relay's next step, or `None` at the end of the stream.
     ///
     /// # Errors
-    /// The status that ended it; `CANCELLED` when nothing came in time.
+    ///
+    /// The status that ended the stream, or `CANCELLED` on a timeout.
     pub async fn next(&mut self) -> Result<Option<pull_response::Step>, Status> {
         let silent = || Status::cancelled("nothing arrived before the deadline");
         let answer = timeout(self.deadline, self.answers.message()).await.map_err(|_| silent())?;
         Ok(answer?.and_then(|answer| answer.step))
     }
 
-    /// The next envelope.
+    /// Returns the next envelope.
     ///
     /// # Errors
-    /// Whatever came instead.
+    ///
+    /// A status describing what arrived instead.
     pub async fn envelope(&mut self) -> Result<v1::PullEnvelope, Status> {
         match self.next().await? {
             Some(pull_response::Step::Envelope(envelope)) => Ok(envelope),
@@ -168,21 +171,22 @@ impl Pulling {
         }
     }
 
-    /// Acknowledges.
+    /// Sends an acknowledgement.
     pub async fn ack(&self, epoch: &[u8], up_to: u64) {
         let ack = v1::PullAck { epoch: epoch.to_vec(), up_to };
         self.send(v1::PullRequest { step: Some(pull_request::Step::Ack(ack)) }).await;
     }
 
-    /// Sends anything.
+    /// Sends an arbitrary request.
     pub async fn send(&self, request: v1::PullRequest) {
-        // A stream that has ended shows in what is read.
+        // A closed stream shows up on the next read.
         let _sent = self.send.send(request).await;
     }
 
-    /// Ends our side and reads what comes until the end.
+    /// Closes our side and reads until the stream ends.
     ///
     /// # Errors
+    ///
     /// The status that ended it.
     pub async fn close(self) -> Result<Option<i32>, Status> {
         let Self { send, mut answers, deadline, .. } = self;
@@ -203,22 +207,22 @@ impl Pulling {
 /// A connection to a relay that has proved its key.
 #[derive(Debug, Clone)]
 pub struct Client {
-    /// The calls themselves.
+    /// The generated gRPC client.
     pub calls: RelayServiceClient<Channel>,
-    /// What the relay proved.
+    /// The key that the relay proved.
     pub relay_key: [u8; 32],
-    /// What was dialled, as its layout.
+    /// The encoded authority that was dialled.
     pub authority: Vec<u8>,
     target: SocketAddr,
     source: Option<IpAddr>,
     deadline: Duration,
 }
 
-/// What tonic says when a call took longer than the suite's deadline.
+/// tonic's message for a call that exceeded the suite's deadline.
 const OVERDUE: &str = "Timeout expired";
 
-/// A verdict for a status: a time-out decides nothing. A target that cuts a call short is
-/// another thing, though HTTP/2 calls both cancelled.
+/// Returns the verdict for an unexpected status. A timeout is inconclusive, unlike a call that the
+/// target cancels, although both have the cancelled code.
 #[must_use]
 pub fn unexpected(what: &str, status: &Status) -> Verdict {
     let text = format!("{what}: {:?} {}", status.code(), status.message());
@@ -229,10 +233,11 @@ pub fn unexpected(what: &str, status: &Status) -> Verdict {
 }
 
 impl Client {
-    /// Connects and asks `GetInfo`, whose answer has to verify (RLY-01, RLY-07).
+    /// Connects and calls `GetInfo`, whose response must verify (RLY-01, RLY-07).
     ///
     /// # Errors
-    /// A verdict.
+    ///
+    /// A verdict if either step fails.
     pub async fn connect(ctx: &mut Ctx) -> Result<Self, Verdict> {
         let (host, port) = (ctx.target.ip().to_string(), ctx.target.port());
         let url = format!("http://{}", ctx.target);
@@ -263,10 +268,11 @@ impl Client {
         Ok(client)
     }
 
-    /// `GetInfo`.
+    /// Calls `GetInfo`.
     ///
     /// # Errors
-    /// The status.
+    ///
+    /// The call's status.
     pub async fn info(
         &mut self,
         nonce: &[u8],
@@ -277,8 +283,8 @@ impl Client {
         Ok(self.calls.get_info(request).await?.into_inner())
     }
 
-    /// Deposits each with its stamp on one stream; each with its fate by its id, and how the
-    /// stream ended.
+    /// Deposits the envelopes with their stamps on one stream. Returns each result by envelope id,
+    /// and how the stream ended.
     pub async fn deposit(
         &mut self,
         requests: Vec<v1::SyncRequest>,
@@ -316,10 +322,11 @@ impl Client {
         Ok(())
     }
 
-    /// Opens a `Pull` and proves the mailbox, with a fault or without.
+    /// Opens a `Pull` and proves the mailbox, optionally with a defect.
     ///
     /// # Errors
-    /// The status that came instead of `PullOpened`.
+    ///
+    /// The status received instead of `PullOpened`.
     pub async fn pull(
         &mut self,
         owner: &Owner,
@@ -339,10 +346,11 @@ impl Client {
         .await
     }
 
-    /// Opens a `Pull` and answers its challenge with what `first` makes of it.
+    /// Opens a `Pull` and answers its challenge with the request that `first` builds.
     ///
     /// # Errors
-    /// The status that came instead of `PullOpened`.
+    ///
+    /// The status received instead of `PullOpened`.
     pub async fn pull_first(
         &mut self,
         first: impl FnOnce(&Self, &v1::PullChallenge) -> v1::PullRequest,
@@ -369,7 +377,7 @@ impl Client {
         }
     }
 
-    /// The signature over a proof as it stands.
+    /// Signs a proof with its current field values.
     #[must_use]
     pub fn sign(&self, owner: &Owner, challenge: &[u8], proof: &v1::PullProof) -> Vec<u8> {
         let deposit_key = (!proof.deposit_key.is_empty()).then_some(proof.deposit_key.as_slice());
@@ -386,7 +394,7 @@ impl Client {
         .to_vec()
     }
 
-    /// An owner's answer to a challenge.
+    /// Builds an owner's response to a challenge.
     pub fn proof(
         &self,
         owner: &Owner,
@@ -442,7 +450,7 @@ impl Client {
     }
 }
 
-/// The relay key of an info that verifies.
+/// Returns the relay key if the info response verifies.
 #[must_use]
 pub fn verified(info: &v1::GetInfoResponse, nonce: &[u8], authority: &[u8]) -> Option<[u8; 32]> {
     let key = info.relay_key.as_slice().try_into().ok()?;
@@ -458,10 +466,11 @@ pub fn verified(info: &v1::GetInfoResponse, nonce: &[u8], authority: &[u8]) -> O
     Some(key)
 }
 
-/// The ids that an answer's receipt names, once it verifies; none without a receipt.
+/// Verifies a response's receipt and returns the ids it lists; none if there is no receipt.
 ///
 /// # Errors
-/// Why the receipt does not verify.
+///
+/// The reason the receipt does not verify.
 pub fn verified_ids(
     relay_key: &[u8; 32],
     answer: &v1::SyncResponse,

@@ -1,4 +1,4 @@
-//! Reports: for a terminal, and as JSON, JUnit, TAP and a page for people.
+//! Report output: terminal, JSON, JUnit, TAP and HTML.
 
 mod html;
 
@@ -15,18 +15,18 @@ use crate::spec::{self, Level};
 use crate::uncovered::{self, Coverage, KINDS};
 use crate::verdict::{Exit, Verdict};
 
-/// Most lines of a transcript on a terminal.
+/// Maximum transcript lines on a terminal.
 const LINES_MAX: usize = 40;
-/// Most lines of a transcript in JSON.
+/// Maximum transcript lines in JSON.
 const ENTRIES_MAX: usize = 400;
 
-/// Whether a verdict wants to be looked at.
+/// Returns true if a verdict needs attention.
 #[must_use]
 pub fn notable(verdict: &Verdict) -> bool {
     !matches!(verdict, Verdict::Pass | Verdict::NotTested(_) | Verdict::ExpectedFail(_))
 }
 
-/// The lines of one case on a terminal; with its transcript where something is wrong.
+/// Formats one case for a terminal, with its transcript if it needs attention.
 #[must_use]
 pub fn lines(outcome: &Outcome, options: &Options) -> String {
     let Outcome { case, verdict, took, transcript } = outcome;
@@ -53,13 +53,13 @@ pub fn lines(outcome: &Outcome, options: &Options) -> String {
     text
 }
 
-/// How one case is run again.
+/// Returns the command that reruns one case.
 fn again(report: &Report, id: &str) -> String {
     let Options { again, seed, .. } = &report.options;
     format!("{again} --run {id} --seed {seed}")
 }
 
-/// All words of verdicts, in the order of reports.
+/// All verdict names, in report order.
 const WORDS: [&str; 10] = [
     "pass",
     "fail",
@@ -73,26 +73,26 @@ const WORDS: [&str; 10] = [
     "not-tested",
 ];
 
-/// What a run claims and what it does not.
+/// A summary of what a run does and does not establish.
 #[derive(Debug)]
 pub struct Claim {
-    /// Each verdict's word with how many cases have it, if any.
+    /// Each verdict that occurred, with its number of cases.
     pub verdicts: Vec<(&'static str, usize)>,
-    /// MUSTs of which a case passed and none failed.
+    /// Number of MUSTs with a passing case and no failing one.
     pub shown: usize,
-    /// MUSTs of which a case did not pass that ran.
+    /// Number of MUSTs with a case that ran and did not pass.
     pub broken: usize,
-    /// MUSTs that the suite has a case of for this kind of target.
+    /// Number of MUSTs that have a case for this kind of target.
     pub testable: usize,
-    /// All MUSTs of the documents.
+    /// Number of MUSTs in the spec.
     pub musts: usize,
-    /// What the suite has of them.
+    /// The suite's coverage of them.
     pub coverage: Option<Coverage>,
     exit: Exit,
 }
 
 impl Claim {
-    /// Of a run.
+    /// Summarises a run.
     #[must_use]
     pub fn of(report: &Report) -> Self {
         let (mut good, mut bad) = (BTreeSet::new(), BTreeSet::new());
@@ -129,7 +129,7 @@ impl Claim {
         self.verdicts.iter().find(|(known, _)| *known == word).map_or(0, |(_, count)| *count)
     }
 
-    /// One line that says how the run ended.
+    /// Returns a one-line summary of the result.
     #[must_use]
     pub fn headline(&self) -> String {
         let failed = self.count("fail") + self.count("xpass");
@@ -149,7 +149,7 @@ impl Claim {
         }
     }
 
-    /// Names and values for the head of a report.
+    /// Returns the name-value pairs for a report's header.
     #[must_use]
     pub fn facts(&self, report: &Report) -> Vec<(&'static str, String)> {
         let counts: Vec<String> = self.verdicts.iter().map(|(w, n)| format!("{n} {w}")).collect();
@@ -165,7 +165,7 @@ impl Claim {
         ]
     }
 
-    /// What a run claims.
+    /// Returns the statements that the run supports.
     #[must_use]
     pub fn claims(&self, report: &Report) -> Vec<String> {
         if matches!(self.exit, Exit::Unreachable | Exit::SelfCheck | Exit::NothingSelected) {
@@ -195,7 +195,7 @@ impl Claim {
         ]
     }
 
-    /// What a run does not claim.
+    /// Returns the statements about what the run does not establish.
     #[must_use]
     pub fn disclaims(&self, report: &Report) -> Vec<String> {
         let mut texts = Vec::new();
@@ -250,7 +250,7 @@ impl Claim {
     }
 }
 
-/// What a run claims and what it does not, for a terminal.
+/// Formats the summary for a terminal.
 #[must_use]
 pub fn claim(report: &Report) -> String {
     let claim = Claim::of(report);
@@ -272,7 +272,7 @@ pub fn claim(report: &Report) -> String {
     text
 }
 
-/// As JSON.
+/// Renders the report as JSON.
 #[must_use]
 pub fn json(report: &Report) -> Value {
     let cases: Vec<Value> = report
@@ -311,7 +311,7 @@ pub fn json(report: &Report) -> Value {
     })
 }
 
-/// As TAP 14.
+/// Renders the report as TAP 14.
 #[must_use]
 pub fn tap(report: &Report) -> String {
     let mut text = format!("TAP version 14\n1..{}\n", report.outcomes.len());
@@ -319,7 +319,7 @@ pub fn tap(report: &Report) -> String {
         let (state, note) = match &outcome.verdict {
             Verdict::Pass | Verdict::Info(_) | Verdict::Warn(_) => ("ok", ""),
             Verdict::NotTested(_) | Verdict::Unsupported(_) => ("ok", " # SKIP"),
-            // TAP's own word for a failure that is known.
+            // TAP's directive for a known failure.
             Verdict::ExpectedFail(_) => ("not ok", concat!(" # TO", "DO")),
             _ => ("not ok", ""),
         };
@@ -333,7 +333,7 @@ fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// As JUnit's XML.
+/// Renders the report as JUnit XML.
 #[must_use]
 pub fn junit(report: &Report) -> String {
     let failing = |o: &&Outcome| {

@@ -1,27 +1,27 @@
-//! What the target is, and what the suite may do with it.
+//! The target's role, and the suite's level of control over it.
 
-/// What the target is.
+/// The kind of target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
-    /// Speaks links.
+    /// Speaks the link protocol.
     Node,
     /// Serves `tortalk.v1.RelayService`.
     Relay,
 }
 
-/// What the suite may do with the target.
+/// The suite's level of control over the target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Profile {
-    /// Talk to its port.
+    /// Only connect to its port.
     Wire,
-    /// Start, kill, stop and restart it besides.
+    /// Also start, kill, stop and restart it.
     Managed,
-    /// Use its control channel besides.
+    /// Also use its control channel.
     Shim,
 }
 
 impl Role {
-    /// The word on the command line.
+    /// Returns its command-line name.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -32,7 +32,7 @@ impl Role {
 }
 
 impl Profile {
-    /// The word on the command line.
+    /// Returns its command-line name.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {

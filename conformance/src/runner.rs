@@ -1,4 +1,4 @@
-//! Runs the cases that were chosen, with sanity first and last.
+//! Runs the selected cases, with a sanity check before and after.
 
 mod bench;
 
@@ -21,77 +21,77 @@ use crate::target::{Program, Spawned};
 use crate::verdict::{Exit, Verdict};
 use crate::{cases, probe, vectors};
 
-/// What was asked for.
+/// Options for a run.
 #[derive(Debug, Clone)]
 pub struct Options {
-    /// Of the target.
+    /// The target's role.
     pub role: Role,
-    /// What the suite may do with it.
+    /// The level of control over the target.
     pub profile: Profile,
-    /// Which cases; an empty list is all.
+    /// Patterns that select cases; an empty list selects all.
     pub globs: Vec<String>,
-    /// Whether of these only the ones that need all of `profile`.
+    /// True to run only cases that need exactly `profile`.
     pub only_profile: bool,
     /// Cases that are known to fail, with the reason.
     pub known_failing: BTreeMap<String, String>,
-    /// Whether a SHOULD counts like a MUST.
+    /// True to treat a SHOULD like a MUST.
     pub strict: bool,
-    /// Whether cases run that wait more than 5 s.
+    /// True to run cases that wait more than 5 s.
     pub slow: bool,
-    /// Of the choices that cases make.
+    /// Seed for the cases' random choices.
     pub seed: u64,
-    /// What the target says of itself.
+    /// The target's declared features.
     pub features: Features,
-    /// What is tested, in words.
+    /// A description of the target.
     pub target: String,
-    /// The command that leads to the same target.
+    /// The command that tests the same target again.
     pub again: String,
-    /// How many targets are tested at once, where the suite starts them.
+    /// Number of targets to test in parallel, if the suite starts them.
     pub jobs: usize,
-    /// Whether a vector is changed, to see that the suite notices.
+    /// True to corrupt a vector, to check that the suite notices.
     pub wrong_vector: bool,
 }
 
-/// The target where the suite started it, and what starts more.
+/// A target started by the suite, and the launcher for more.
 #[derive(Debug)]
 pub struct Started {
-    /// Starts more.
+    /// The launcher.
     pub program: Arc<Program>,
-    /// The one that is tested.
+    /// The target under test.
     pub process: Spawned,
 }
 
-/// What one case came to.
+/// The result of one case.
 #[derive(Debug)]
 pub struct Outcome {
-    /// Which.
+    /// The case.
     pub case: Case,
-    /// What it found.
+    /// Its verdict.
     pub verdict: Verdict,
-    /// How long it took.
+    /// Its duration.
     pub took: Duration,
-    /// What went over the wire.
+    /// Its wire traffic.
     pub transcript: Vec<Entry>,
 }
 
-/// What a run came to.
+/// The result of a run.
 #[derive(Debug)]
 pub struct Report {
-    /// In the order in which they ran.
+    /// The cases' results, in the order they ran.
     pub outcomes: Vec<Outcome>,
-    /// Of the whole run.
+    /// The exit status of the run.
     pub exit: Exit,
-    /// Why, where the cases alone do not say it.
+    /// An explanation, if the cases do not account for the status.
     pub remark: Option<String>,
-    /// From the first byte to the first answer of an honest peer.
+    /// Time from the first byte to the first response for an honest peer.
     pub rtt: Duration,
-    /// The whole run.
+    /// Duration of the run.
     pub took: Duration,
-    /// What was asked for.
+    /// The run's options.
     pub options: Options,
 }
 
-/// Whether `*` and text match an id.
+/// Returns true if `id` matches a pattern in which `*` is a wildcard.
 #[must_use]
 pub fn matches(glob: &str, id: &str) -> bool {
     match glob.split_once('*') {
@@ -102,7 +102,7 @@ pub fn matches(glob: &str, id: &str) -> bool {
     }
 }
 
-/// The cases that were chosen.
+/// Returns the selected cases.
 #[must_use]
 pub fn selected(options: &Options) -> Vec<Case> {
     let wanted = |case: &Case| {
@@ -113,10 +113,11 @@ pub fn selected(options: &Options) -> Vec<Case> {
     cases::all().into_iter().filter(wanted).collect()
 }
 
-/// The suite's own stack against the vectors, one of them wrong if asked for; what differs.
+/// Runs the vectors against the suite's own stack, corrupting one if requested.
 ///
 /// # Errors
-/// A line for each vector that differs.
+///
+/// One line for each vector that differs.
 pub fn self_check(wrong_vector: bool) -> Result<usize, Vec<String>> {
     let mut all = vectors::all();
     if wrong_vector {
@@ -133,12 +134,12 @@ pub fn self_check(wrong_vector: bool) -> Result<usize, Vec<String>> {
     if differing.is_empty() { Ok(all.len()) } else { Err(differing) }
 }
 
-/// Below the 5 s after which a target closes whatever does not come up (LNK-45).
+/// Less than the 5 s after which a target closes a connection that has not come up (LNK-45).
 const DEADLINE_MAX: Duration = Duration::from_secs(4);
 const DEADLINE_MIN: Duration = Duration::from_secs(2);
 
-/// Runs, each case in the company that it allows; `each` is told in the order of the list, but
-/// for cases that want a target alone, which come last.
+/// Runs the cases, each with the isolation it needs. `each` is called in list order, except that
+/// cases needing an exclusive target come last.
 pub async fn run(
     target: SocketAddr,
     started: Option<Started>,
@@ -184,7 +185,7 @@ pub async fn run(
         Err(verdict) => Some(verdict.detail().to_owned()),
     };
     let options = report.options.clone();
-    // They end with these values, so they stay until an honest peer was served at the end.
+    // The targets stop when dropped, so keep them until after the final sanity check.
     let mut more = Vec::new();
     for _ in 1..report.options.jobs {
         let Some(started) = &started else { break };
@@ -216,8 +217,8 @@ pub async fn run(
     report
 }
 
-/// A requirement that the features file excuses, and all cases of which pass, is a fault of
-/// that file.
+/// Flags requirements that the features file excuses although all their cases pass, which is an
+/// error in that file.
 fn kept_after_all(report: &mut Report) {
     for id in report.options.features.keeps_not.keys() {
         let of = |outcome: &&mut Outcome| outcome.case.req == id;
@@ -234,7 +235,7 @@ fn kept_after_all(report: &mut Report) {
 }
 
 impl Report {
-    /// How many cases did not run because they are slow, and how many for want of a profile.
+    /// Returns the number of cases skipped as slow, and the number skipped for lack of a profile.
     #[must_use]
     pub fn left_out(&self) -> (usize, usize) {
         let options = &self.options;
@@ -253,7 +254,7 @@ async fn sanity(ctx: &mut Ctx, role: Role) -> Verdict {
     }
 }
 
-/// Runs one case and nothing around it.
+/// Runs one case, without sanity checks.
 pub async fn run_case(ctx: &mut Ctx, case: &Case) -> Verdict {
     match case.run {
         Run::Row(row) => row.run(ctx).await,
@@ -261,7 +262,7 @@ pub async fn run_case(ctx: &mut Ctx, case: &Case) -> Verdict {
     }
 }
 
-/// A verdict with what is known beforehand: the level, and the list of known failures.
+/// Adjusts a verdict for the requirement's level and the list of known failures.
 #[must_use]
 pub fn judged(found: Verdict, case: &Case, options: &Options) -> Verdict {
     let found = match found {

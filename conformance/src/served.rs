@@ -1,5 +1,5 @@
-//! A relay that the suite plays for the target as its client (`spec/relaying.md`): it keeps
-//! what it is told, and can be made to lie, refuse or fall silent.
+//! A mock relay for testing the target as a relay client (`spec/relaying.md`). It records all
+//! calls, and can be made to lie, refuse or stay silent.
 
 mod counted;
 mod service;
@@ -30,86 +30,86 @@ use crate::stack::v1::relay_service_server::RelayServiceServer;
 use crate::stack::v1::{self, PullEndReason};
 use crate::verdict::Verdict;
 
-/// Something that the target did.
+/// A recorded call from the target.
 #[derive(Debug, Clone)]
 pub enum Call {
-    /// It began TLS; then it spoke inside of it, or ended it.
+    /// It started TLS, and then either sent data or closed.
     Tls {
-        /// Whether there was anything inside.
+        /// True if it sent any data inside TLS.
         spoke: bool,
     },
-    /// It asked who is there.
+    /// It requested the relay's info.
     Info,
-    /// It opened a stream for fetching.
+    /// It opened a pull stream.
     Pull,
     /// It proved a mailbox.
     Proof(v1::PullProof),
-    /// It acknowledged what was fetched.
+    /// It acknowledged fetched envelopes.
     PullAck {
-        /// For this mailbox.
+        /// The mailbox.
         mailbox: Vec<u8>,
-        /// Up to this sequence.
+        /// The highest acknowledged sequence number.
         up_to: u64,
     },
-    /// It left an envelope.
+    /// It deposited an envelope.
     Deposit {
         /// The envelope's id.
         id: [u8; 32],
-        /// As it was left.
+        /// The request as received.
         request: v1::SyncRequest,
     },
-    /// It purged.
+    /// It sent purge keys.
     Purge(Vec<Vec<u8>>),
-    /// It put a card.
+    /// It uploaded a card.
     PutCard(v1::PutCardRequest),
-    /// It asked for a card.
+    /// It requested a card.
     GetCard(Vec<u8>),
 }
 
-/// What a relay says to an envelope that is left.
+/// The mock relay's response to deposits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Deposits {
-    /// It stores it.
+    /// Stores the envelope.
     Store,
-    /// It says so in a receipt that somebody else has signed.
+    /// Returns a receipt signed by another key.
     OtherSigner,
-    /// It says so of another envelope.
+    /// Returns a receipt for another envelope.
     OtherEnvelope,
-    /// Nothing.
+    /// Does not respond.
     Silent,
-    /// It refuses it, with this reason and `retry_after_s`.
+    /// Refuses, with this reason and `retry_after_s`.
     Refuse(v1::DepositRefusal, u32),
 }
 
-/// How a relay behaves; it may change at any time.
+/// The mock relay's behaviour, which may be changed at any time.
 #[derive(Debug, Clone)]
 pub struct Manner {
-    /// Whether a proof is answered; otherwise it waits until this changes.
+    /// True to answer proofs; otherwise they wait until this is set.
     pub opens: bool,
-    /// What is said to envelopes.
+    /// The response to deposits.
     pub deposits: Deposits,
-    /// Answers `OLD` with this sequence to cards.
+    /// If set, card uploads get `OLD` with this sequence number.
     pub newer_card: Option<u64>,
-    /// What its clock is ahead of the true one, ms.
+    /// Offset by which its clock is ahead of true time, in ms.
     pub ahead: i64,
-    /// Ends each stream with this, right after it was opened.
+    /// If set, each stream ends with this reason right after it opens.
     pub ends: Option<PullEndReason>,
-    /// Proves another key than it says, or another question.
+    /// If set, the relay's proof of its key has this defect.
     pub lie: Option<InfoLie>,
 }
 
-/// What is wrong with a relay's proof of its key.
+/// A defect in a relay's proof of its key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum InfoLie {
-    /// Another key, and its own proof.
+    /// A different key, with a valid proof for it.
     OtherKey,
-    /// The right key, and somebody else's signature.
+    /// The right key, signed by another.
     OtherSigner,
     /// Signed for another nonce.
     OtherNonce,
     /// Signed for another authority.
     OtherAuthority,
-    /// All true, and it speaks version 9 alone.
+    /// A valid proof, but it supports only version 9.
     OtherVersion,
 }
 
@@ -117,7 +117,7 @@ pub enum InfoLie {
 struct State {
     manner: Manner,
     calls: Vec<(Instant, Call)>,
-    /// What is to be fetched, by mailbox, with its sequence.
+    /// Queued envelopes with their sequence numbers, by mailbox.
     queues: BTreeMap<Vec<u8>, Vec<(u64, Vec<u8>)>>,
     drops: BTreeMap<Vec<u8>, v1::GetCardResponse>,
 }
@@ -128,18 +128,18 @@ struct Shared {
     epoch: [u8; 16],
     name: String,
     state: Mutex<State>,
-    /// Something was called, or something was changed.
+    /// Notified on every call or state change.
     more: Notify,
     log: Log,
 }
 
-/// A relay that serves until it is dropped.
+/// A mock relay that serves until dropped.
 #[derive(Debug)]
 pub struct Served {
     shared: Arc<Shared>,
-    /// Where it serves.
+    /// Its listen address.
     pub address: SocketAddr,
-    /// Who is connected.
+    /// Its connection counter.
     pub connections: Connections,
     scheme: &'static str,
     task: AbortHandle,
@@ -169,15 +169,17 @@ impl Served {
     /// Serves on a free port of the suite's address.
     ///
     /// # Errors
-    /// `not-tested` where the target is not on loopback: a relay without TLS is used nowhere
-    /// else (RLY-09).
+    ///
+    /// `not-tested` if the target is not on loopback, the only place where a relay without TLS is
+    /// used (RLY-09).
     pub async fn start(ctx: &mut Ctx, name: &str) -> Result<Self, Verdict> {
         Self::counted(ctx, name, Connections::default()).await
     }
 
-    /// The same, with connections that are counted together with those of others.
+    /// The same, with a connection counter that is shared with other relays.
     ///
     /// # Errors
+    ///
     /// As [`Self::start`].
     pub async fn counted(
         ctx: &mut Ctx,
@@ -229,7 +231,7 @@ impl Served {
         let server = Server::builder().add_service(service);
         let scheme = if certificate.is_some() { "https" } else { "http" };
         let (counts, calls) = (connections.clone(), Arc::clone(&shared));
-        // How it ends shows in what the target does.
+        // A server error shows up in the target's behaviour.
         let task = tokio::spawn(async move {
             drop(match certificate {
                 None => server.serve_with_incoming(counts.accept(listener)).await,
@@ -242,51 +244,52 @@ impl Served {
         Ok(Self { shared, address, connections, scheme, task: task.abort_handle() })
     }
 
-    /// The relay key.
+    /// Returns the relay key.
     #[must_use]
     pub fn key(&self) -> [u8; 32] {
         public(&self.shared.seed)
     }
 
-    /// As a contact card names it.
+    /// Returns its entry for a contact card.
     #[must_use]
     pub fn entry(&self) -> RelayEntry {
         let authority = Authority::host(&self.address.ip().to_string(), self.address.port());
         RelayEntry { authority, key: self.key() }
     }
 
-    /// As `settings` names it (annex-targets.md, section 4).
+    /// Returns its entry for `settings` (annex-targets.md, section 4).
     #[must_use]
     pub fn setting(&self) -> Value {
         let key = data_encoding::HEXLOWER.encode(&self.key());
         json!({"url": format!("{}://{}", self.scheme, self.address), "key": key})
     }
 
-    /// Behaves otherwise from now on.
+    /// Changes its behaviour from now on.
     pub fn behave(&self, change: impl FnOnce(&mut Manner)) {
         change(&mut self.shared.state().manner);
         self.shared.more.notify_waiters();
     }
 
-    /// Has an envelope for the owner of a mailbox, with this sequence.
+    /// Queues an envelope for a mailbox, with this sequence number.
     pub fn put(&self, mailbox: &[u8; 32], seq: u64, envelope: Vec<u8>) {
         self.shared.log.add(Direction::Sent, format!("{}: has", self.shared.name), &envelope);
         self.shared.state().queues.entry(mailbox.to_vec()).or_default().push((seq, envelope));
         self.shared.more.notify_waiters();
     }
 
-    /// Has a drop for whoever asks.
+    /// Stores a card drop for a mailbox.
     pub fn drop_card(&self, mailbox: &[u8; 32], drop: v1::GetCardResponse) {
         self.shared.state().drops.insert(mailbox.to_vec(), drop);
     }
 
-    /// All calls so far that `pick` takes.
+    /// Returns all calls so far that `pick` accepts.
     pub fn calls<T>(&self, pick: impl Fn(&Call) -> Option<T>) -> Vec<(Instant, T)> {
         let state = self.shared.state();
         state.calls.iter().filter_map(|(at, call)| Some((*at, pick(call)?))).collect()
     }
 
-    /// Waits until so many calls came that `pick` takes; gives those there are at the end.
+    /// Waits for `count` calls that `pick` accepts, and returns those received by then or by the
+    /// timeout.
     pub async fn wait<T>(
         &self,
         count: usize,
@@ -297,7 +300,7 @@ impl Served {
         loop {
             let more = self.shared.more.notified();
             tokio::pin!(more);
-            // Registered before the look, so that nothing is missed in between.
+            // Register before checking, so that no notification is missed.
             more.as_mut().enable();
             let found = self.calls(&pick);
             if found.len() >= count || timeout_at(until, more).await.is_err() {
@@ -306,10 +309,11 @@ impl Served {
         }
     }
 
-    /// The first call that `pick` takes.
+    /// Returns the first call that `pick` accepts.
     ///
     /// # Errors
-    /// `inconclusive` when there is none.
+    ///
+    /// `inconclusive` if there is none.
     pub async fn first<T>(
         &self,
         what: &str,

@@ -1,4 +1,4 @@
-//! A link on which the suite plays an accepted contact of a node.
+//! A link on which the suite acts as an accepted contact of a node.
 
 use crate::ctx::{Ctx, unserved};
 use crate::peer::{Ended, Link};
@@ -15,7 +15,7 @@ use crate::verdict::Verdict;
 /// A session with the target, as one of its contacts.
 #[derive(Debug)]
 pub struct Session {
-    /// Who the suite is.
+    /// The contact that the suite acts as.
     pub person: Person,
     /// The link.
     pub link: Box<Link>,
@@ -23,7 +23,7 @@ pub struct Session {
     pub card: Card,
 }
 
-/// An `Ack` in words.
+/// Formats an `Ack`'s result and reason.
 #[must_use]
 pub fn words(ack: &v1::Ack) -> String {
     let result = v1::AckResult::try_from(ack.result).map_or("?", |r| r.as_str_name());
@@ -31,7 +31,7 @@ pub fn words(ack: &v1::Ack) -> String {
     format!("{result} {reason}")
 }
 
-/// What stands first on every link: proofs, `Hello`, `Pull`, and our card.
+/// Sends the initial frames of a link: proofs, `Hello`, `Pull` and our card.
 pub async fn introduce(link: &mut Link, person: &Person, kind: u8, now: u64) {
     let hash = link.handshake_hash();
     let role = link.role;
@@ -49,7 +49,7 @@ pub async fn introduce(link: &mut Link, person: &Person, kind: u8, now: u64) {
     link.send(&Frame::Pull(v1::Pull {})).await;
 }
 
-/// An honest `Hello`, by somebody who holds no card of the target.
+/// Returns a valid `Hello` from a peer that has no card of the target.
 #[must_use]
 pub fn hello(person: &Person, now: u64) -> v1::Hello {
     v1::Hello {
@@ -62,10 +62,11 @@ pub fn hello(person: &Person, now: u64) -> v1::Hello {
     }
 }
 
-/// The next card of the target of a kind, read and verified.
+/// Returns the target's next card of the given kind, parsed and verified.
 ///
 /// # Errors
-/// When none comes.
+///
+/// If none arrives.
 pub async fn expect_card(link: &mut Link, kind: u8) -> Result<Card, Ended> {
     link.expect(|frame| match frame {
         Frame::Card(card) => Card::read(&card.card).ok().filter(|card| card.kind == kind),
@@ -75,10 +76,12 @@ pub async fn expect_card(link: &mut Link, kind: u8) -> Result<Card, Ended> {
 }
 
 impl Session {
-    /// Opens one as a contact of the target.
+    /// Opens a session as a contact of the target.
     ///
     /// # Errors
-    /// `not-tested` when the target shows no contact card: it has not accepted the suite's people.
+    ///
+    /// `not-tested` if the target sends no contact card, which means that it has not accepted the
+    /// suite's contacts.
     pub async fn open(ctx: &mut Ctx, person: Person) -> Result<Self, Verdict> {
         let mut link = ctx.link(&person).await?;
         introduce(&mut link, &person, 1, ctx.now()).await;
@@ -101,29 +104,32 @@ impl Session {
         Ok(Self { person, link, card })
     }
 
-    /// A good letter to the target.
+    /// Returns a valid message to the target.
     ///
     /// # Errors
-    /// A verdict when its card has no key that is good now.
+    ///
+    /// A verdict if its card has no currently valid key.
     pub fn letter(&self, now: u64, rng: &mut Rng) -> Result<Letter, Verdict> {
         Letter::new(&self.person, &self.card, now, rng).ok_or_else(|| {
             Verdict::Fail("the target's card has no currently valid sealing key".into())
         })
     }
 
-    /// Hands an envelope over and waits for its `Ack`, whose id is the envelope's own (ENV-07).
+    /// Sends an envelope and waits for the `Ack` with its id (ENV-07).
     ///
     /// # Errors
-    /// When none comes.
+    ///
+    /// If none arrives.
     pub async fn hand_over(&mut self, envelope: &[u8]) -> Result<v1::Ack, Ended> {
         hand_over(&mut self.link, envelope).await
     }
 }
 
-/// Hands an envelope over on any link.
+/// Sends an envelope on any link and waits for its `Ack`.
 ///
 /// # Errors
-/// When no `Ack` with its id comes.
+///
+/// If no `Ack` with its id arrives.
 pub async fn hand_over(link: &mut Link, envelope: &[u8]) -> Result<v1::Ack, Ended> {
     let id = envelope_id(envelope);
     let message = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.to_vec() };
@@ -135,28 +141,28 @@ pub async fn hand_over(link: &mut Link, envelope: &[u8]) -> Result<v1::Ack, Ende
     .await
 }
 
-/// A message on its way into an envelope; every field can be made wrong.
+/// A message before sealing. Every field can be modified to make it invalid.
 #[derive(Debug, Clone)]
 pub struct Letter {
-    /// The header; `sealed` is made in the end.
+    /// The envelope header; `sealed` is filled in last.
     pub envelope: Envelope,
     /// The sealing key.
     pub public: Vec<u8>,
-    /// Randomness of the encapsulation.
+    /// Randomness for the encapsulation.
     pub eseed: [u8; 64],
-    /// Another X25519 share than that of `eseed`.
+    /// An X25519 share to use instead of the one derived from `eseed`.
     pub share: Option<[u8; 32]>,
-    /// Lets holders forget it.
+    /// The key that lets holders purge it.
     pub purge_key: [u8; 32],
-    /// What is signed.
+    /// The fields to sign.
     pub signed: Signed,
-    /// Whose signature.
+    /// Seed of the signing key.
     pub signer_seed: [u8; 32],
 }
 
 impl Letter {
-    /// A text to the owner of `card`, for its contact mailbox, or its intro mailbox where
-    /// there is no other.
+    /// Creates a text to the owner of `card`, for their contact mailbox, or their intro mailbox if
+    /// there is none.
     #[must_use]
     pub fn new(from: &Person, card: &Card, now: u64, rng: &mut Rng) -> Option<Self> {
         let key = card.sealing_at(now)?;
@@ -186,7 +192,7 @@ impl Letter {
                 device_id: from.device_id,
                 nonce: rng.array(),
                 sent_at: now,
-                // A chain of its own for each letter, so that nothing seems to be missing.
+                // Use a new chain for each message, so that none appears to be missing.
                 chain_id: rng.array(),
                 counter: 1,
                 body_type: 1,
@@ -196,7 +202,7 @@ impl Letter {
         })
     }
 
-    /// Makes it a body that has no place in a chain.
+    /// Sets a body that is not part of a chain.
     pub fn invisible(&mut self, body_type: u16, body: Vec<u8>) {
         self.signed.chain_id = [0; 8];
         self.signed.counter = 0;
@@ -204,10 +210,11 @@ impl Letter {
         self.signed.body = body;
     }
 
-    /// The envelope, after `change` of its plaintext.
+    /// Seals the message after applying `change` to its plaintext, and returns the envelope.
     ///
     /// # Errors
-    /// When the sealing key is none.
+    ///
+    /// If the sealing key is invalid.
     pub fn seal(&self, change: impl FnOnce(&mut Vec<u8>)) -> Taken<Vec<u8>> {
         let signed = self.signed.bytes();
         let signature = seal::sign_message(&self.signer_seed, &signed);

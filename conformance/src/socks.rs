@@ -1,5 +1,5 @@
-//! A SOCKS port that the suite plays as if it were Tor's (`spec/tor.md`, sections 4 and 5):
-//! onion services behind it are the suite's relays.
+//! A mock of Tor's SOCKS port (`spec/tor.md`, sections 4 and 5). The onion services behind it are
+//! the suite's relays.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -18,53 +18,53 @@ use crate::served::Served;
 use crate::stack::relay::Authority;
 use crate::verdict::Verdict;
 
-/// The key of the service that the relay is behind: letters, which no Tor is asked for.
+/// Key of the relay's onion service. It is plain text, since no real Tor ever sees it.
 const KEY: &[u8; 32] = b"an onion service of the suite   ";
 /// Its name.
 const ONION: &str = "mfxca33onfxw4idtmvzhm2ldmuqg6zraorugkidtovuxizjaeaqk7sid.onion";
 /// Its port.
 const ONION_PORT: u16 = 80;
-/// What is kept of one stream.
+/// Maximum bytes recorded per stream.
 const KEPT_BYTES_MAX: usize = 256 * 1024;
 
 const USER_AND_PASSWORD: u8 = 2;
 const CONNECT: u8 = 1;
 const RESOLVE: u8 = 0xf0;
 
-/// Who is at the port.
+/// The behaviour of the mock port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Manner {
-    /// Something like Tor.
+    /// Behaves like Tor.
     Tor,
     /// The same, with replies of 22 bytes.
     LongReplies,
-    /// A proxy that wants no password.
+    /// A proxy that requires no password.
     NoPassword,
-    /// A proxy that does not know Tor's own command.
+    /// A proxy that does not support Tor's extension command.
     OtherProxy,
-    /// Whoever it is says nothing.
+    /// Never responds.
     Silent,
 }
 
-/// One connection of the target with the port.
+/// A recorded SOCKS connection from the target.
 #[derive(Debug, Clone, Default)]
 pub struct Asked {
     /// The methods that it offered.
     pub methods: Vec<u8>,
     /// User name and password.
     pub credentials: Vec<u8>,
-    /// The command; `None` when there was none.
+    /// The command, or `None` if it sent none.
     pub command: Option<u8>,
     /// The type of the address.
     pub address_type: u8,
     /// The address as it was given.
     pub address: Vec<u8>,
-    /// What the target sent to the other end, as far as it is kept.
+    /// The data that the target sent through the stream, up to the recording limit.
     pub sent: Vec<u8>,
 }
 
 impl Asked {
-    /// Whether it wanted a stream.
+    /// Returns true if it requested a stream.
     #[must_use]
     pub fn connects(&self) -> bool {
         self.command == Some(CONNECT)
@@ -74,7 +74,7 @@ impl Asked {
 #[derive(Debug, Default)]
 struct Shared {
     asked: Mutex<BTreeMap<usize, Asked>>,
-    /// Streams that are cut.
+    /// Streams to cut.
     cut: Mutex<BTreeSet<usize>>,
     more: Notify,
 }
@@ -84,12 +84,12 @@ impl Shared {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns when a stream is to end.
+    /// Completes when the stream is to be cut.
     async fn is_cut(&self, number: usize) {
         loop {
             let more = self.more.notified();
             tokio::pin!(more);
-            // Registered before the look, so that nothing is missed in between.
+            // Register before checking, so that no notification is missed.
             more.as_mut().enable();
             if self.cut.lock().unwrap_or_else(PoisonError::into_inner).contains(&number) {
                 return;
@@ -104,7 +104,7 @@ impl Shared {
     }
 }
 
-/// The port, until it is dropped.
+/// A mock SOCKS port that serves until dropped.
 #[derive(Debug)]
 pub struct Socks {
     shared: Arc<Shared>,
@@ -119,10 +119,11 @@ impl Drop for Socks {
 }
 
 impl Socks {
-    /// Listens on a free port; streams to the onion service lead to this relay.
+    /// Listens on a free port, forwarding streams for the onion service to this relay.
     ///
     /// # Errors
-    /// When the suite has no port.
+    ///
+    /// If no port can be bound.
     pub async fn start(relay: &Served, manner: Manner) -> Result<Self, Verdict> {
         let broken = |error: io::Error| Verdict::Error(error.to_string());
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.map_err(broken)?;
@@ -141,7 +142,7 @@ impl Socks {
         Ok(Self { shared, address, task: task.abort_handle() })
     }
 
-    /// Settings of a target with Safety on, this port, and the relay behind its onion service
+    /// Returns target settings with Safety on, this port, and the relay behind its onion service
     /// (annex-targets.md, section 4).
     #[must_use]
     pub fn settings(&self, relay: &Served) -> Value {
@@ -150,31 +151,31 @@ impl Socks {
         json!({"safety": true, "tor_socks": self.address.to_string(), "relays": [setting]})
     }
 
-    /// The relay behind its onion service, as a proof names it.
+    /// Returns the onion service's authority, as it appears in a proof.
     #[must_use]
     pub fn authority() -> Authority {
         Authority { kind: 2, address: KEY.to_vec(), port: ONION_PORT }
     }
 
-    /// Cuts streams, as they are numbered in [`Socks::asked`].
+    /// Cuts streams, by their index in [`Socks::asked`].
     pub fn cut(&self, numbers: impl IntoIterator<Item = usize>) {
         self.shared.cut.lock().unwrap_or_else(PoisonError::into_inner).extend(numbers);
         self.shared.more.notify_waiters();
     }
 
-    /// Everything that was asked so far, in order.
+    /// Returns all recorded connections, in order.
     #[must_use]
     pub fn asked(&self) -> Vec<Asked> {
         self.shared.asked().values().cloned().collect()
     }
 
-    /// Waits until `fits`, at most so long; what was asked until then.
+    /// Waits until `fits` or the timeout, and returns the connections recorded by then.
     pub async fn wait(&self, patience: Duration, fits: impl Fn(&[Asked]) -> bool) -> Vec<Asked> {
         let until = Instant::now() + patience;
         loop {
             let more = self.shared.more.notified();
             tokio::pin!(more);
-            // Registered before the look, so that nothing is missed in between.
+            // Register before checking, so that no notification is missed.
             more.as_mut().enable();
             let asked = self.asked();
             if fits(&asked) || timeout_at(until, more).await.is_err() {
@@ -197,7 +198,7 @@ async fn serve(
     let offered = methods.contains(&USER_AND_PASSWORD);
     shared.note(number, |asked| asked.methods = methods);
     match manner {
-        // It hears all that the target says, and answers nothing.
+        // Read everything and never respond.
         Manner::Silent => {
             return tokio::io::copy(&mut stream, &mut tokio::io::sink()).await.map(drop);
         }
@@ -253,7 +254,7 @@ async fn serve(
     Ok(())
 }
 
-/// Both ways; what the target sends is kept.
+/// Forwards data both ways, recording what the target sends.
 async fn pass_on(
     shared: &Shared,
     number: usize,

@@ -1,8 +1,8 @@
-//! The requirements of `spec/`, read from the documents themselves.
+//! The requirements of `spec/`, parsed from the documents.
 
 use std::sync::LazyLock;
 
-/// The documents with requirements, by the name of their file.
+/// The documents that contain requirements, by file name.
 pub const DOCUMENTS: &[(&str, &str)] = &[
     ("README.md", include_str!("../../spec/README.md")),
     ("identity.md", include_str!("../../spec/identity.md")),
@@ -21,7 +21,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("versioning.md", include_str!("../../spec/versioning.md")),
 ];
 
-/// How much a requirement binds, by the first of its key words.
+/// A requirement's level, from its first BCP 14 keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// MUST and MUST NOT.
@@ -33,7 +33,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// The key word.
+    /// Returns the keyword.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -44,20 +44,20 @@ impl Level {
     }
 }
 
-/// One sentence with an id.
+/// A requirement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Requirement {
-    /// As `LNK-12`.
+    /// Its id, such as `LNK-12`.
     pub id: String,
     /// The file's name.
     pub document: &'static str,
-    /// The sentence, without its mark.
+    /// Its text, without the id.
     pub sentence: String,
-    /// What its key word says.
+    /// Its level.
     pub level: Level,
 }
 
-/// All requirements, in the order of the documents.
+/// Returns all requirements, in document order.
 #[must_use]
 pub fn requirements() -> &'static [Requirement] {
     static ALL: LazyLock<Vec<Requirement>> = LazyLock::new(read);
@@ -81,13 +81,13 @@ fn read() -> Vec<Requirement> {
     all
 }
 
-/// One requirement by its id.
+/// Looks up a requirement by id.
 #[must_use]
 pub fn requirement(id: &str) -> Option<&'static Requirement> {
     requirements().iter().find(|requirement| requirement.id == id)
 }
 
-/// What names this text of the documents: 8 bytes of a hash over all of them.
+/// Returns a fingerprint of the spec: 8 bytes of a hash over all documents.
 #[must_use]
 pub fn fingerprint() -> String {
     let parts: Vec<&[u8]> = DOCUMENTS.iter().map(|(_, text)| text.as_bytes()).collect();

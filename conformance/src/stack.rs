@@ -1,8 +1,8 @@
-//! A second implementation of the wire, written from `spec/` and `proto/` alone.
+//! An independent implementation of the wire protocol, written only from `spec/` and `proto/`.
 //!
-//! It is bytes in, bytes out: no sockets and no clock. Whatever it makes can be
-//! made wrong on purpose, so its makers take every value from their caller, and
-//! its readers say which class of refusal the documents name.
+//! It is sans-IO: no sockets and no clock. Its encoders take every value from the caller, so that
+//! any output can be made invalid on purpose, and its parsers report the error class that the spec
+//! names.
 
 pub mod beacon;
 pub mod body;
@@ -21,7 +21,7 @@ pub mod relay;
 pub mod seal;
 pub mod tags;
 
-/// What the build script makes of `proto/`.
+/// Code generated from `proto/` by the build script.
 pub mod v1 {
     #![allow(missing_docs, unreachable_pub, rust_2018_idioms, clippy::all)]
     #![allow(clippy::use_self, clippy::or_fun_call, clippy::let_underscore_must_use)]
@@ -29,25 +29,25 @@ pub mod v1 {
     tonic::include_proto!("tortalk.v1");
 }
 
-/// The classes of refusal of `spec/README.md`, as the vectors name them.
+/// The error classes of `spec/README.md`, as named in the vectors.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Class {
-    /// The bytes are not the layout.
+    /// The bytes do not match the layout.
     Decode,
-    /// The bytes were read and break a rule.
+    /// The bytes parse but violate a rule.
     Rule,
     /// A signature, proof or stamp is not valid.
     Signature,
     /// The sealed part does not open.
     Seal,
-    /// It opened and is for somebody else.
+    /// The seal opens, but the message is for another recipient.
     Audience,
-    /// Valid, and refused by choice.
+    /// Valid, but rejected by policy.
     Policy,
 }
 
 impl Class {
-    /// The word that `expect` has in a vector.
+    /// Returns its name in a vector's `expect`.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -61,38 +61,38 @@ impl Class {
     }
 }
 
-/// Why bytes were refused: the class, and the requirement that names it.
+/// The reason input was rejected: the error class, and the requirement that applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("{}: {why}", class.word())]
 pub struct Refused {
     /// The class.
     pub class: Class,
-    /// What was wrong, in a few words.
+    /// A short description.
     pub why: &'static str,
 }
 
-/// What a reader gives.
+/// The result of parsing or verifying.
 pub type Taken<T> = Result<T, Refused>;
 
-/// A refusal because the bytes are not the layout.
+/// Returns an error for bytes that do not match the layout.
 #[must_use]
 pub fn decode(why: &'static str) -> Refused {
     Refused { class: Class::Decode, why }
 }
 
-/// A refusal because a rule is broken.
+/// Returns an error for a violated rule.
 #[must_use]
 pub fn rule(why: &'static str) -> Refused {
     Refused { class: Class::Rule, why }
 }
 
-/// A refusal because a signature or proof does not hold.
+/// Returns an error for an invalid signature or proof.
 #[must_use]
 pub fn unsigned(why: &'static str) -> Refused {
     Refused { class: Class::Signature, why }
 }
 
-/// A refusal because the seal does not open.
+/// Returns an error for a seal that does not open.
 #[must_use]
 pub fn sealed(why: &'static str) -> Refused {
     Refused { class: Class::Seal, why }

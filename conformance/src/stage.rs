@@ -1,4 +1,5 @@
-//! Several people on links with the target at once, and what they hand over to be carried.
+//! Helpers for cases with several peers linked to the target at once, and for the envelopes they
+//! give it to carry.
 
 use std::time::Duration;
 
@@ -16,28 +17,28 @@ use crate::stack::seal::{self, SealingKey};
 use crate::stack::v1::{self, AckResult, RefusalReason};
 use crate::verdict::{Judged, Verdict, check};
 
-/// How long a receipt may take, and a little more.
+/// Slightly more than the time allowed for a receipt.
 pub const RECEIPT_WITHIN: Duration = Duration::from_millis(5_500);
 
-/// A verdict for something that did not come.
+/// Returns a function that converts a failed read into a verdict about `what`.
 pub fn came(what: &str) -> impl Fn(Ended) -> Verdict {
     move |ended| unserved(&format!("{what}: {ended}"), &ended)
 }
 
-/// How somebody begins a link.
+/// Options for the initial frames of a link.
 #[derive(Debug, Clone)]
 pub struct Start {
-    /// Whether mailboxes are proved.
+    /// True to prove mailboxes.
     pub mailboxes: bool,
-    /// Whether envelopes are asked for.
+    /// True to pull envelopes.
     pub pull: bool,
-    /// What the person's clock is ahead of the true one, ms.
+    /// Offset by which the person's clock is ahead of true time, in ms.
     pub ahead: i64,
-    /// Another `store_id` than the person's usual one.
+    /// A `store_id` to use instead of the person's usual one.
     pub store_id: Option<[u8; 16]>,
-    /// Envelopes that are taken before one is acknowledged.
+    /// Maximum number of unacknowledged envelopes.
     pub unacked_max: u32,
-    /// Another card than the person's usual one of now.
+    /// A card to present instead of the person's current one.
     pub card: Option<Vec<u8>>,
 }
 
@@ -48,13 +49,13 @@ impl Default for Start {
 }
 
 impl Start {
-    /// Proves nothing and asks for nothing.
+    /// Neither proves mailboxes nor pulls.
     #[must_use]
     pub fn quiet() -> Self {
         Self { mailboxes: false, pull: false, ..Self::default() }
     }
 
-    /// Proves nothing and asks for what is there.
+    /// Pulls without proving mailboxes.
     #[must_use]
     pub fn unproved() -> Self {
         Self { mailboxes: false, ..Self::default() }
@@ -73,23 +74,24 @@ pub async fn prove(link: &mut Link, person: &Person) {
     link.send(&Frame::Mailboxes(v1::Mailboxes { proofs })).await;
 }
 
-/// Asks for envelopes.
+/// Sends a `Pull`.
 pub async fn pull(link: &mut Link) {
     link.send(&Frame::Pull(v1::Pull {})).await;
 }
 
-/// A link of an accepted contact, which begins like this. It is up and shown the target's
-/// contact card.
+/// Opens a link as an accepted contact with these options, and waits for the target's contact card.
 ///
 /// # Errors
-/// `not-tested` when the target has not accepted the suite's people.
+///
+/// `not-tested` if the target has not accepted the suite's contacts.
 pub async fn arrive(ctx: &mut Ctx, person: &Person, start: &Start) -> Result<Box<Link>, Verdict> {
     Ok(meet(ctx, person, start).await?.0)
 }
 
-/// The same, with the card.
+/// The same, also returning the card.
 ///
 /// # Errors
+///
 /// As [`arrive`].
 pub async fn meet(
     ctx: &mut Ctx,
@@ -114,7 +116,7 @@ pub async fn meet(
     }
 }
 
-/// What stands first on a link.
+/// Sends the initial frames of a link.
 pub async fn begin(ctx: &Ctx, link: &mut Link, person: &Person, start: &Start) {
     if start.mailboxes {
         prove(link, person).await;
@@ -133,9 +135,10 @@ pub async fn begin(ctx: &Ctx, link: &mut Link, person: &Person, start: &Start) {
     }
 }
 
-/// Three contacts, each on a link that takes envelopes.
+/// Links all three contacts, each ready to receive envelopes.
 ///
 /// # Errors
+///
 /// As [`arrive`].
 pub async fn contacts(ctx: &mut Ctx) -> Result<[(Person, Box<Link>); 3], Verdict> {
     let (ada, ben, cyr) = (Person::contact(0), Person::contact(1), Person::contact(2));
@@ -145,24 +148,24 @@ pub async fn contacts(ctx: &mut Ctx) -> Result<[(Person, Box<Link>); 3], Verdict
     Ok([(ada, to_ada), (ben, to_ben), (cyr, to_cyr)])
 }
 
-/// An envelope for somebody else, as the target sees it.
+/// An encoded envelope that is opaque to the target, with its id and purge key.
 #[derive(Debug, Clone)]
 pub struct Parcel {
     /// The envelope's bytes.
     pub bytes: Vec<u8>,
     /// Its id.
     pub id: [u8; 32],
-    /// Has it forgotten.
+    /// The key that purges it.
     pub purge_key: [u8; 32],
 }
 
 impl Parcel {
-    /// For this mailbox; nobody can open it.
+    /// Creates an undecryptable envelope for this mailbox.
     pub fn new(mailbox: [u8; 32], now: u64, rng: &mut Rng) -> Self {
         Self::changed(mailbox, now, rng, |_| {})
     }
 
-    /// The same after a change of the envelope.
+    /// The same, after applying `change` to the envelope.
     pub fn changed(
         mailbox: [u8; 32],
         now: u64,
@@ -184,44 +187,46 @@ impl Parcel {
         Self::of(envelope.bytes(), purge_key)
     }
 
-    /// Of bytes that are there.
+    /// Wraps an encoded envelope.
     #[must_use]
     pub fn of(bytes: Vec<u8>, purge_key: [u8; 32]) -> Self {
         let id = envelope_id(&bytes);
         Self { bytes, id, purge_key }
     }
 
-    /// As it is handed over.
+    /// Returns the frame that sends it.
     #[must_use]
     pub fn frame(&self, ttl: u32) -> Frame {
         Frame::Msg(v1::Msg { ttl, stamp: Vec::new(), envelope: self.bytes.clone() })
     }
 }
 
-/// A parcel for a mailbox of nobody.
+/// Returns a parcel for a random mailbox.
 pub fn for_nobody(ctx: &mut Ctx) -> Parcel {
     let mailbox = public(&ctx.fresh.array());
     Parcel::new(mailbox, ctx.now(), &mut ctx.fresh)
 }
 
-/// A parcel for somebody's contact mailbox.
+/// Returns a parcel for a person's contact mailbox.
 pub fn parcel_for(ctx: &mut Ctx, person: &Person) -> Parcel {
     Parcel::new(public(&person.contact_seed), ctx.now(), &mut ctx.fresh)
 }
 
-/// Hands a parcel over and gives its `Ack`.
+/// Sends a parcel and returns its `Ack`.
 ///
 /// # Errors
-/// When none comes.
+///
+/// If none arrives.
 pub async fn give(link: &mut Link, parcel: &Parcel, ttl: u32) -> Result<v1::Ack, Verdict> {
     link.send(&parcel.frame(ttl)).await;
     acknowledged(link, parcel).await
 }
 
-/// The `Ack` of a parcel that was handed over.
+/// Waits for the `Ack` of a parcel that was sent.
 ///
 /// # Errors
-/// When none comes.
+///
+/// If none arrives.
 pub async fn acknowledged(link: &mut Link, parcel: &Parcel) -> Result<v1::Ack, Verdict> {
     let id = parcel.id;
     link.expect(|frame| match frame {
@@ -232,28 +237,31 @@ pub async fn acknowledged(link: &mut Link, parcel: &Parcel) -> Result<v1::Ack, V
     .map_err(came("no Ack"))
 }
 
-/// Hands a parcel over, which has to be answered like this.
+/// Sends a parcel and expects this result.
 ///
 /// # Errors
-/// Another answer, or none.
+///
+/// If the result differs or none arrives.
 pub async fn gives(link: &mut Link, parcel: &Parcel, ttl: u32, result: AckResult) -> Judged {
     let ack = give(link, parcel, ttl).await?;
     let expected = result.as_str_name();
     check(ack.result == result as i32, || format!("expected {expected}, got {}", words(&ack)))
 }
 
-/// Hands a parcel over that is stored.
+/// Sends a parcel and expects it to be stored.
 ///
 /// # Errors
-/// Another answer, or none.
+///
+/// If the result differs or none arrives.
 pub async fn stored(link: &mut Link, parcel: &Parcel, ttl: u32) -> Judged {
     gives(link, parcel, ttl, AckResult::Stored).await
 }
 
-/// Hands a parcel over that is refused with this reason.
+/// Sends a parcel and expects it to be refused with this reason.
 ///
 /// # Errors
-/// Another answer, or none.
+///
+/// If the result differs or none arrives.
 pub async fn refused(link: &mut Link, parcel: &Parcel, reason: RefusalReason) -> Judged {
     let ack = give(link, parcel, 2).await?;
     let fits = ack.result == AckResult::Refused as i32 && ack.reason == reason as i32;
@@ -264,25 +272,27 @@ fn offers(frame: &Frame, id: &[u8; 32]) -> bool {
     matches!(frame, Frame::Have(have) if have.ids.iter().any(|got| got == id))
 }
 
-/// Waits for the offer of a parcel; it may stand beside others.
+/// Waits for an offer of a parcel, possibly among others.
 ///
 /// # Errors
-/// When none comes.
+///
+/// If none arrives.
 pub async fn offered(link: &mut Link, parcel: &Parcel) -> Judged {
     let frame = link
         .expect(|frame| offers(frame, &parcel.id).then(|| frame.clone()))
         .await
         .map_err(came("no Have for the envelope"))?;
-    // What is offered beside it counts later.
+    // Keep the frame, because its other ids may matter later.
     link.passed_over.push(frame);
     Ok(())
 }
 
-/// Whether a parcel is offered, too, where another one has been that was due later: bundles may
-/// come in any order, so there is as long again for it.
+/// Returns true if a parcel is offered too, after one that was due later has been. Batches may
+/// arrive in any order, so it gets a full deadline again.
 ///
 /// # Errors
-/// When the link ends.
+///
+/// If the link ends.
 pub async fn is_offered(link: &mut Link, parcel: &Parcel) -> Result<bool, Verdict> {
     match offered(link, parcel).await {
         Ok(()) => Ok(true),
@@ -291,13 +301,13 @@ pub async fn is_offered(link: &mut Link, parcel: &Parcel) -> Result<bool, Verdic
     }
 }
 
-/// How often it was offered so far.
+/// Returns how often it has been offered so far.
 #[must_use]
 pub fn offers_of(link: &Link, parcel: &Parcel) -> usize {
     link.passed_over.iter().filter(|frame| offers(frame, &parcel.id)).count()
 }
 
-/// Wants a parcel.
+/// Requests a parcel.
 pub async fn want(link: &mut Link, parcel: &Parcel) {
     link.send(&Frame::Want(v1::Want { ids: vec![parcel.id.to_vec()] })).await;
 }
@@ -312,10 +322,11 @@ fn wants(frame: &Frame, id: &[u8; 32]) -> bool {
     matches!(frame, Frame::Want(want) if want.ids.iter().any(|got| got == id))
 }
 
-/// Waits until the target wants a parcel.
+/// Waits until the target requests a parcel.
 ///
 /// # Errors
-/// When it does not.
+///
+/// If it does not.
 pub async fn wanted(link: &mut Link, parcel: &Parcel) -> Judged {
     let frame = link
         .expect(|frame| wants(frame, &parcel.id).then(|| frame.clone()))
@@ -325,7 +336,7 @@ pub async fn wanted(link: &mut Link, parcel: &Parcel) -> Judged {
     Ok(())
 }
 
-/// Whether it was wanted so far.
+/// Returns true if the target has requested it so far.
 #[must_use]
 pub fn was_wanted(link: &Link, parcel: &Parcel) -> bool {
     link.passed_over.iter().any(|frame| wants(frame, &parcel.id))
@@ -335,10 +346,11 @@ fn carries(frame: &Frame, id: &[u8; 32]) -> bool {
     matches!(frame, Frame::Msg(msg) if envelope_id(&msg.envelope) == *id)
 }
 
-/// Waits for a parcel that is due to who is on this link (CAR-09), or was wanted.
+/// Waits for a parcel that was requested or is addressed to this link's peer (CAR-09).
 ///
 /// # Errors
-/// A failure when it does not come, though the target answers what was sent later.
+///
+/// A failure if it does not arrive although the target answers a later frame.
 pub async fn handed(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict> {
     let found = link.expect(|frame| match frame {
         Frame::Msg(msg) if carries(frame, &parcel.id) => Some(msg.clone()),
@@ -348,11 +360,12 @@ pub async fn handed(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict
     due(link, found).await
 }
 
-/// What is due and has not come: that is a failure if the target answers something that is
-/// sent now, since it has had the time for both.
+/// Turns a timeout for something that is due into a failure if the target answers a frame sent now,
+/// since it has then had time for both.
 ///
 /// # Errors
-/// As found, or that failure.
+///
+/// The original error, or that failure.
 pub async fn due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Verdict> {
     match found {
         Err(Verdict::Inconclusive(text)) => {
@@ -363,18 +376,18 @@ pub async fn due<T>(link: &mut Link, found: Result<T, Verdict>) -> Result<T, Ver
     }
 }
 
-/// Whether it came so far, without being waited for.
+/// Returns true if it is among the frames skipped so far.
 #[must_use]
 pub fn was_handed(link: &Link, parcel: &Parcel) -> bool {
     link.passed_over.iter().any(|frame| carries(frame, &parcel.id))
 }
 
-/// Answers a parcel that came.
+/// Acknowledges a received parcel with this result.
 pub async fn answer(link: &mut Link, parcel: &Parcel, result: AckResult) {
     link.send(&ack_frame(parcel, result)).await;
 }
 
-/// An `Ack` of a parcel.
+/// Returns an `Ack` for a parcel.
 #[must_use]
 pub fn ack_frame(parcel: &Parcel, result: AckResult) -> Frame {
     Frame::Ack(v1::Ack {
@@ -386,26 +399,29 @@ pub fn ack_frame(parcel: &Parcel, result: AckResult) -> Frame {
     })
 }
 
-/// Waits for the offer of a parcel, wants it, and gives it as it came.
+/// Waits for an offer of a parcel, requests it, and returns it as received.
 ///
 /// # Errors
-/// When it is not offered or does not come.
+///
+/// If it is not offered or does not arrive.
 pub async fn fetch(link: &mut Link, parcel: &Parcel) -> Result<v1::Msg, Verdict> {
     offered(link, parcel).await?;
     want(link, parcel).await;
     handed(link, parcel).await
 }
 
-/// Until what was sent on a link has been judged: junk is answered, and comes last.
+/// Waits until the target has processed everything sent on a link, by sending junk and awaiting its
+/// response.
 ///
 /// # Errors
-/// When it is not answered.
+///
+/// If there is no response.
 pub async fn settle(link: &mut Link) -> Judged {
     let junk = Parcel::of(vec![9], [0; 32]);
     give(link, &junk, 0).await.map(drop)
 }
 
-/// Has parcels forgotten, so that a case leaves no room used up.
+/// Purges parcels, so that a case leaves no quota in use.
 pub async fn purge(link: &mut Link, parcels: &[&Parcel]) {
     for chunk in parcels.chunks(256) {
         let keys = chunk.iter().map(|parcel| parcel.purge_key.to_vec()).collect();
@@ -413,35 +429,38 @@ pub async fn purge(link: &mut Link, parcels: &[&Parcel]) {
     }
 }
 
-/// The same at a case's end: waits until the keys were judged.
+/// The same at the end of a case, waiting until the keys are processed.
 ///
 /// # Errors
-/// When nothing is answered any more.
+///
+/// If the target stops responding.
 pub async fn cleared(link: &mut Link, parcels: &[&Parcel]) -> Judged {
     purge(link, parcels).await;
     settle(link).await
 }
 
-/// A text to the target, sealed, and what it is called.
+/// A sealed text for the target, with its message id.
 #[derive(Debug, Clone)]
 pub struct Text {
-    /// As it is handed over.
+    /// Its envelope.
     pub parcel: Parcel,
     /// Its message id.
     pub message_id: [u8; 32],
 }
 
-/// A new text of somebody, to the owner of `card`.
+/// Creates a text from `from` to the owner of `card`.
 ///
 /// # Errors
-/// A verdict when the card has no key that is good now.
+///
+/// A verdict if the card has no currently valid key.
 pub fn text(ctx: &mut Ctx, from: &Person, card: &Card) -> Result<Text, Verdict> {
     text_changed(ctx, from, card, |_| {})
 }
 
-/// The same after a change of the letter.
+/// The same, after applying `change` to the draft.
 ///
 /// # Errors
+///
 /// As [`text`].
 pub fn text_changed(
     ctx: &mut Ctx,
@@ -457,19 +476,19 @@ pub fn text_changed(
     Ok(Text { parcel, message_id: letter.signed.message_id() })
 }
 
-/// A receipt of the target, opened by whom it is for.
+/// A receipt from the target, opened by its recipient.
 #[derive(Debug, Clone)]
 pub struct Receipt {
-    /// As it came.
+    /// The frame as received.
     pub msg: v1::Msg,
     /// Its envelope.
     pub envelope: Envelope,
-    /// What it confirms.
+    /// The messages it confirms.
     pub entries: Vec<ReceiptEntry>,
 }
 
 impl Receipt {
-    /// Opens one.
+    /// Opens a message if it is a receipt.
     #[must_use]
     pub fn read(msg: &v1::Msg, key: &SealingKey, me: &[u8; 32]) -> Option<Self> {
         let envelope = Envelope::read(&msg.envelope).ok()?;
@@ -478,23 +497,24 @@ impl Receipt {
         Some(Self { msg: msg.clone(), envelope, entries })
     }
 
-    /// Whether it confirms a message.
+    /// Returns true if it confirms this message.
     #[must_use]
     pub fn names(&self, message_id: &[u8; 32]) -> bool {
         self.entries.iter().any(|entry| entry.message_id == *message_id)
     }
 
-    /// As it was handed over.
+    /// Returns its envelope as a parcel.
     #[must_use]
     pub fn parcel(&self) -> Parcel {
         Parcel::of(self.msg.envelope.clone(), [0; 32])
     }
 }
 
-/// Waits for the receipt of a message of `person`, sealed to `key`; it is not acknowledged.
+/// Waits for the receipt of a message from `person`, sealed to `key`, without acknowledging it.
 ///
 /// # Errors
-/// When none comes.
+///
+/// If none arrives.
 pub async fn receipt_with(
     link: &mut Link,
     person: &Person,
@@ -502,7 +522,7 @@ pub async fn receipt_with(
     message_id: &[u8; 32],
 ) -> Result<Receipt, Verdict> {
     let me = person.identity();
-    // A target may take 5 s for it (annex-targets.md, section 2).
+    // A target may take 5 s to send it (annex-targets.md, section 2).
     let usual = std::mem::replace(&mut link.deadline, RECEIPT_WITHIN);
     let found = link.expect(|frame| {
         let Frame::Msg(msg) = frame else { return None };
@@ -513,9 +533,10 @@ pub async fn receipt_with(
     due(link, found).await
 }
 
-/// The same, sealed to the person's usual key, and acknowledged.
+/// The same with the person's usual key, acknowledging the receipt.
 ///
 /// # Errors
+///
 /// As [`receipt_with`].
 pub async fn confirmed(link: &mut Link, person: &Person, text: &Text) -> Result<Receipt, Verdict> {
     let key = person.sealing_key();
@@ -524,7 +545,7 @@ pub async fn confirmed(link: &mut Link, person: &Person, text: &Text) -> Result<
     Ok(receipt)
 }
 
-/// The receipts of a person that came so far without being waited for.
+/// Returns the receipts for a person among the frames skipped so far.
 #[must_use]
 pub fn receipts(link: &Link, person: &Person, key: &SealingKey) -> Vec<Receipt> {
     let me = person.identity();
@@ -535,10 +556,11 @@ pub fn receipts(link: &Link, person: &Person, key: &SealingKey) -> Vec<Receipt> 
     link.passed_over.iter().filter_map(read).collect()
 }
 
-/// Takes whatever the target has for somebody.
+/// Receives and acknowledges everything the target has for this peer.
 ///
 /// # Errors
-/// When nothing is answered any more.
+///
+/// If the target stops responding.
 pub async fn drain(link: &mut Link) -> Judged {
     settle(link).await?;
     while let Some(at) = link.passed_over.iter().position(|f| matches!(f, Frame::Msg(_))) {

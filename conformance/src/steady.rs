@@ -1,5 +1,4 @@
-//! The same run again and again: verdicts must depend neither on the seed nor on how busy
-//! the machine is.
+//! Flakiness check: repeats a run to verify that verdicts depend on neither the seed nor CPU load.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -13,7 +12,7 @@ use serde_json::Value;
 
 use crate::verdict::Exit;
 
-/// Keeps all cores busy as long as it lives.
+/// Keeps all cores busy until dropped.
 struct Load {
     stop: Arc<AtomicBool>,
     threads: Vec<thread::JoinHandle<u64>>,
@@ -44,18 +43,19 @@ impl Drop for Load {
     fn drop(&mut self) {
         self.stop.store(true, Ordering::Relaxed);
         for thread in self.threads.drain(..) {
-            // Nothing in it can fail.
+            // The thread cannot fail.
             let _sum = thread.join();
         }
     }
 }
 
-/// Runs `program` with `arguments` and seeds 1 to `runs`; in `busy` of them this process keeps
-/// all cores busy meanwhile. Passes when every case has one verdict in all of them and every
-/// run has the same exit code, which is then the exit.
+/// Runs `program` with `arguments` and seeds 1 to `runs`, keeping all cores busy during `busy` of
+/// the runs. Passes if every case has the same verdict and every run the same exit code, which
+/// becomes the result.
 ///
 /// # Errors
-/// When a run cannot be started or leaves no report.
+///
+/// If a run cannot be started or writes no report.
 pub fn run(
     program: &Path,
     runs: u64,
@@ -67,7 +67,7 @@ pub fn run(
     let mut verdicts: BTreeMap<String, BTreeMap<String, Vec<u64>>> = BTreeMap::new();
     let mut codes = Vec::new();
     for seed in 1..=runs {
-        // The busy ones are spread among the others.
+        // Spread the busy runs evenly.
         let is_busy = seed * busy / runs > (seed - 1) * busy / runs;
         let load = is_busy.then(Load::start);
         let started = Instant::now();

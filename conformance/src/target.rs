@@ -1,4 +1,4 @@
-//! What is tested: a port, or a program that the suite starts and kills.
+//! The target under test: a port, or a program that the suite starts and kills.
 
 use std::hash::{BuildHasher, Hasher};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
@@ -19,10 +19,11 @@ use tokio::time::{Instant, sleep, timeout};
 use crate::people::{BLOCKED, CONTACTS, Person};
 use crate::role::Role;
 
-/// Writes the contact cards that a node under test imports, and whom of them it blocks.
+/// Writes the contact cards that a node under test imports, and the list of those it blocks.
 ///
 /// # Errors
-/// Of the disk.
+///
+/// Any I/O error.
 pub fn write_cards(folder: &Path) -> io::Result<Vec<PathBuf>> {
     fs::create_dir_all(folder)?;
     let mut paths = Vec::new();
@@ -36,8 +37,8 @@ pub fn write_cards(folder: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// What stands in `{settings}`: for a node all that annex-targets.md, section 2, says, and what a
-/// case wants otherwise.
+/// Returns the content of `{settings}`: for a node, the values in annex-targets.md, section 2, with
+/// the case's overrides.
 fn settings(role: Option<Role>, wanted: &Value) -> Value {
     let mut all = match role {
         Some(Role::Node) => json!({
@@ -48,7 +49,7 @@ fn settings(role: Option<Role>, wanted: &Value) -> Value {
             "read_receipts": false,
             "request_receipts": true,
         }),
-        // What is absent has its default.
+        // Absent settings keep their defaults.
         Some(Role::Relay) | None => json!({}),
     };
     for (name, value) in wanted.as_object().into_iter().flatten() {
@@ -57,36 +58,37 @@ fn settings(role: Option<Role>, wanted: &Value) -> Value {
     all
 }
 
-/// How a target is started, as often as cases want one of their own.
+/// Launcher for targets, used whenever a case needs its own.
 #[derive(Debug)]
 pub struct Program {
     template: String,
     work: PathBuf,
     patience: Duration,
     count: AtomicU32,
-    /// What it starts, as soon as that is known.
+    /// The role of its targets, once known.
     pub role: OnceLock<Role>,
 }
 
 impl Program {
-    /// `template` is a command line with the placeholders of annex-targets.md, section 4;
-    /// the folders of its targets are made below `work`.
+    /// Creates a launcher. `template` is a command line with the placeholders of annex-targets.md,
+    /// section 4; target directories are created under `work`.
     #[must_use]
     pub fn new(template: &str, work: &Path, patience: Duration) -> Self {
         let (template, work) = (template.to_owned(), work.to_path_buf());
         Self { template, work, patience, count: AtomicU32::new(0), role: OnceLock::new() }
     }
 
-    /// Whether the command line names a placeholder, such as `settings`.
+    /// Returns true if the command line has a placeholder, such as `settings`.
     #[must_use]
     pub fn takes(&self, placeholder: &str) -> bool {
         self.template.contains(&format!("{{{placeholder}}}"))
     }
 
-    /// A new file that settings can name.
+    /// Writes a new file that settings can refer to.
     ///
     /// # Errors
-    /// Of the disk.
+    ///
+    /// Any I/O error.
     pub fn file(&self, text: &str) -> io::Result<PathBuf> {
         let number = self.count.fetch_add(1, Ordering::Relaxed);
         fs::create_dir_all(&self.work)?;
@@ -95,11 +97,12 @@ impl Program {
         Ok(path)
     }
 
-    /// Starts a target in a new folder and waits until it takes a connection. Of its settings
-    /// (annex-targets.md, section 4) these are not as usual.
+    /// Starts a target in a new directory and waits until it accepts a connection. `wanted`
+    /// overrides its settings (annex-targets.md, section 4).
     ///
     /// # Errors
-    /// When it cannot be started, ends, or takes no connection in time.
+    ///
+    /// If it cannot be started, exits, or does not accept a connection in time.
     pub async fn start(&self, wanted: &Value) -> io::Result<Spawned> {
         let number = self.count.fetch_add(1, Ordering::Relaxed);
         let folder = self.work.join(number.to_string());
@@ -131,28 +134,29 @@ impl Program {
     }
 }
 
-/// A program that the suite started. It ends with this value.
+/// A target process started by the suite. It is killed on drop.
 #[derive(Debug)]
 pub struct Spawned {
-    /// With `{port}` in it.
+    /// The command line, still containing `{port}`.
     command: String,
     role: Option<Role>,
     settings: PathBuf,
-    /// What it stores, all of it.
+    /// The directory with all its stored data.
     pub folder: PathBuf,
-    /// Its control channel, where it has one (annex-targets.md, section 5).
+    /// Its control socket, if it has one (annex-targets.md, section 5).
     pub control: PathBuf,
-    /// Where it listens.
+    /// Its listen address.
     pub address: SocketAddr,
     patience: Duration,
     child: Option<Child>,
 }
 
 impl Spawned {
-    /// Starts it, again with what it stored, and waits until it takes a connection.
+    /// Starts it on its stored data, and waits until it accepts a connection.
     ///
     /// # Errors
-    /// When it cannot be started, ends, or takes no connection in time.
+    ///
+    /// If it cannot be started, exits, or does not accept a connection in time.
     pub async fn start(&mut self) -> io::Result<()> {
         let mut child = self.process(self.address.port())?;
         let until = Instant::now() + self.patience;
@@ -163,7 +167,7 @@ impl Spawned {
             if Instant::now() > until {
                 return Err(io::Error::other("the target accepts no connection"));
             }
-            // The condition is the connection; this only keeps the loop from spinning.
+            // The loop ends on the connection; the sleep only avoids spinning.
             sleep(Duration::from_millis(20)).await;
         }
         self.child = Some(child);
@@ -182,37 +186,41 @@ impl Spawned {
             .spawn()
     }
 
-    /// A second start in the folder of the first, on another port; gives how it has ended.
+    /// Starts a second process on the same directory and another port, and returns its exit status.
     ///
     /// # Errors
-    /// When it cannot be started, or has not ended within 10 s.
+    ///
+    /// If it cannot be started, or does not exit within 10 s.
     pub async fn start_twice(&self) -> io::Result<ExitStatus> {
         let mut second = self.process(free_address()?.port())?;
         let ending = timeout(Duration::from_secs(10), second.wait()).await;
         ending.map_err(|_late| io::Error::other("a second instance is still running after 10 s"))?
     }
 
-    /// Changes its settings from the next start on; they are those of [`Program::start`].
+    /// Changes its settings for the next start, with overrides as in [`Program::start`].
     ///
     /// # Errors
-    /// Of the disk.
+    ///
+    /// Any I/O error.
     pub fn set(&self, wanted: &Value) -> io::Result<()> {
         fs::write(&self.settings, settings(self.role, wanted).to_string())
     }
 
-    /// SIGKILL, and a start in the same folder.
+    /// Sends SIGKILL and restarts it in the same directory.
     ///
     /// # Errors
+    ///
     /// As [`Self::start`].
     pub async fn restart(&mut self) -> io::Result<()> {
         self.kill().await?;
         self.start().await
     }
 
-    /// SIGKILL; nothing happens to a target that has ended.
+    /// Sends SIGKILL, unless it has already stopped.
     ///
     /// # Errors
-    /// When the system refuses.
+    ///
+    /// If the signal cannot be sent.
     pub async fn kill(&mut self) -> io::Result<()> {
         match self.child.take() {
             Some(mut child) => child.kill().await,
@@ -220,10 +228,11 @@ impl Spawned {
         }
     }
 
-    /// SIGTERM; waits until it has ended, and gives how.
+    /// Sends SIGTERM, waits for it to exit, and returns the status.
     ///
     /// # Errors
-    /// When it does not run, or has not ended within 12 s.
+    ///
+    /// If it is not running, or does not exit within 12 s.
     pub async fn terminate(&mut self) -> io::Result<ExitStatus> {
         self.signal(Signal::TERM)?;
         let mut child = self.child.take().ok_or_else(ended)?;
@@ -232,20 +241,22 @@ impl Spawned {
             .map_err(|_late| io::Error::other("the target is still running 12 s after SIGTERM"))?
     }
 
-    /// Sends it a signal, such as `Signal::STOP` and `Signal::CONT`.
+    /// Sends it a signal, such as `Signal::STOP` or `Signal::CONT`.
     ///
     /// # Errors
-    /// When it does not run.
+    ///
+    /// If it is not running.
     pub fn signal(&self, signal: Signal) -> io::Result<()> {
         let id = self.process_id().ok_or_else(ended)?;
         let id = i32::try_from(id).ok().and_then(Pid::from_raw).ok_or_else(ended)?;
         Ok(kill_process(id, signal)?)
     }
 
-    /// Lets no file of the target's be written any more, as on a full disk, until its next start.
+    /// Makes all of the target's file writes fail, as on a full disk, until its next start.
     ///
     /// # Errors
-    /// Where the system does not tell which process listens, or has no such limit.
+    ///
+    /// If the listening process cannot be found, or the system has no such limit.
     #[cfg(target_os = "linux")]
     pub fn disk_full(&self) -> io::Result<()> {
         use rustix::process::{Resource, Rlimit, prlimit};
@@ -257,16 +268,17 @@ impl Spawned {
         Ok(())
     }
 
-    /// Nothing but Linux lets the suite do that.
+    /// Supported only on Linux.
     ///
     /// # Errors
+    ///
     /// Always.
     #[cfg(not(target_os = "linux"))]
     pub fn disk_full(&self) -> io::Result<()> {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    /// Its process, while it runs.
+    /// Returns its process id while it runs.
     #[must_use]
     pub fn process_id(&self) -> Option<u32> {
         self.child.as_ref().and_then(Child::id)
@@ -277,9 +289,9 @@ fn free_address() -> io::Result<SocketAddr> {
     listener()?.local_addr()
 }
 
-/// Listens at a port of loopback that nobody takes by chance: systems give those from 32,768
-/// (Linux) or 49,152 (RFC 6335) on to whoever connects, and to whoever wants any port, such as
-/// the suite's hosts, whose beacons would be taken for the target's.
+/// Listens on a loopback port below the ephemeral range, which starts at 32,768 (Linux) or 49,152
+/// (RFC 6335). Those ports go to outgoing connections and to listeners on any port, such as the
+/// suite's hosts, whose beacons would be mistaken for the target's.
 pub(crate) fn listener() -> io::Result<TcpListener> {
     const FIRST: u16 = 20_000;
     const COUNT: u16 = 12_000;

@@ -15,7 +15,7 @@ use conformance::{cases, probe, report};
 
 use crate::{Acted, Cli, ProfileWord, RoleWord, usage};
 
-/// How long a target may take to answer when it is asked what it is.
+/// Timeout for detecting a target's role.
 const ROLE_DEADLINE: Duration = Duration::from_secs(5);
 
 pub(crate) async fn test(cli: &Cli) -> Acted {
@@ -55,7 +55,7 @@ pub(crate) async fn test(cli: &Cli) -> Acted {
         say!("{}", report::lines(outcome, &shown));
     })
     .await;
-    // The process is gone with the run; a folder that nobody asked for goes too.
+    // The process ends with the run; also remove the directory unless the user chose it.
     if let (Some(_), None) = (&cli.spawn, &cli.work) {
         let folder = own_folder();
         if let Err(error) = std::fs::remove_dir_all(&folder) {
@@ -167,7 +167,7 @@ fn known_failing(path: &Path) -> Result<BTreeMap<String, String>, (Exit, String)
     Ok(known)
 }
 
-/// The command that leads to the same target.
+/// Returns the command that tests the same target again.
 fn again(cli: &Cli, role: Role) -> String {
     let mut words = vec!["conformance".to_owned()];
     let mut option = |name: &str, value: &str| {
@@ -197,7 +197,7 @@ fn again(cli: &Cli, role: Role) -> String {
     words.join(" ")
 }
 
-/// Where a target's folders lie when no place was named.
+/// Returns the default parent directory for targets.
 fn own_folder() -> PathBuf {
     std::env::temp_dir().join(format!("conformance-{}", std::process::id()))
 }

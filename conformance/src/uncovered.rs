@@ -1,7 +1,8 @@
-//! Which MUSTs have a case, which have a reason for having none, and which have neither.
+//! Coverage of MUSTs: those with a case, those with a reason for having none, and those with
+//! neither.
 //!
-//! `uncovered.toml` holds the reasons; `uncovered.lock` holds the ids that may be without a
-//! case, so that the list can only shrink: an id that is not in the lock needs a case.
+//! `uncovered.toml` holds the reasons. `uncovered.lock` holds the ids that may lack a case, so that
+//! the list can only shrink: any other id needs a case.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,10 +12,10 @@ use crate::spec::{self, Level};
 
 /// The reasons.
 pub const REASONS: &str = include_str!("../uncovered.toml");
-/// The ids that may be without a case.
+/// The ids that may lack a case.
 pub const LOCK: &str = include_str!("../uncovered.lock");
 
-/// Why a requirement has no case, and what that means.
+/// The kinds of reason for a missing case, with their meanings.
 pub const KINDS: &[(&str, &str)] = &[
     ("inside", "not observable from outside the target"),
     ("user-interface", "concerns the user interface"),
@@ -27,47 +28,48 @@ pub const KINDS: &[(&str, &str)] = &[
 /// One entry of `uncovered.toml`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reason {
-    /// A word of [`KINDS`].
+    /// A name from [`KINDS`].
     pub kind: String,
-    /// One line for people.
+    /// A one-line explanation.
     pub why: String,
 }
 
-/// What may be without a case.
+/// The contents of the lock file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lock {
-    /// How many ids may have neither a case nor a reason.
+    /// Number of ids that may have neither a case nor a reason.
     pub open: usize,
-    /// All ids that may be without a case.
+    /// All ids that may lack a case.
     pub ids: BTreeSet<String>,
 }
 
-/// What there is of one requirement.
+/// The coverage of one requirement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Cover {
-    /// A case; the least profile that one of its cases needs.
+    /// It has a case; the lowest profile that one of its cases needs.
     Case(Profile),
-    /// None, for a reason.
+    /// It has no case, for a stated reason.
     Excepted(Reason),
-    /// Neither.
+    /// It has neither a case nor a reason.
     Open,
 }
 
-/// Every MUST of the documents, in their order, and what there is of it.
+/// The coverage of every MUST in the spec, in document order.
 #[derive(Debug)]
 pub struct Coverage {
-    /// Id and cover.
+    /// Each id with its coverage.
     pub musts: Vec<(String, Cover)>,
-    /// What is wrong, a line each.
+    /// Errors, one line each.
     pub faults: Vec<String>,
-    /// Ids of the lock that are not needed there any more.
+    /// Ids that no longer need to be in the lock.
     pub stale: Vec<String>,
 }
 
-/// Reads `uncovered.toml`.
+/// Parses `uncovered.toml`.
 ///
 /// # Errors
-/// A line that says what is wrong with it.
+///
+/// A one-line description of the problem.
 pub fn reasons(text: &str) -> Result<Vec<(String, Reason)>, String> {
     let file: toml::Table = text.parse().map_err(|error| format!("uncovered.toml: {error}"))?;
     let mut found = Vec::new();
@@ -95,7 +97,7 @@ pub fn reasons(text: &str) -> Result<Vec<(String, Reason)>, String> {
     Ok(found)
 }
 
-/// Reads `uncovered.lock`.
+/// Parses `uncovered.lock`.
 #[must_use]
 pub fn lock(text: &str) -> Lock {
     let mut lock = Lock { open: 0, ids: BTreeSet::new() };
@@ -109,7 +111,7 @@ pub fn lock(text: &str) -> Lock {
 }
 
 impl Lock {
-    /// As a file.
+    /// Serialises the lock file.
     #[must_use]
     pub fn text(&self) -> String {
         let mut text = String::from(
@@ -125,10 +127,11 @@ impl Lock {
 }
 
 impl Coverage {
-    /// Of all cases of the suite and the files beside it.
+    /// Computes the coverage from the suite's cases, the reasons and the lock.
     ///
     /// # Errors
-    /// When `uncovered.toml` cannot be read.
+    ///
+    /// If `uncovered.toml` cannot be parsed.
     pub fn of(cases: &[Case], reasons_text: &str, lock: &Lock) -> Result<Self, String> {
         let listed = reasons(reasons_text)?;
         let mut faults = Vec::new();
@@ -195,7 +198,7 @@ impl Coverage {
         Ok(coverage)
     }
 
-    /// The MUSTs without case and reason.
+    /// Returns the MUSTs with neither a case nor a reason.
     #[must_use]
     pub fn open(&self) -> Vec<&str> {
         let open = self.musts.iter().filter(|(_, cover)| *cover == Cover::Open);
@@ -207,7 +210,7 @@ impl Coverage {
         without.map(|(id, _)| id.clone()).collect()
     }
 
-    /// The lock after a blessing: what has a case leaves, and only `ids` may come.
+    /// Returns the re-approved lock: ids that have a case are removed, and only `ids` may be added.
     #[must_use]
     pub fn blessed(&self, lock: &Lock, ids: &[String]) -> Lock {
         let mut needed = self.without_case();
@@ -215,20 +218,20 @@ impl Coverage {
         Lock { open: self.open().len(), ids: needed }
     }
 
-    /// How many MUSTs have a case that needs this profile and no greater one.
+    /// Returns the number of MUSTs whose least demanding case needs this profile.
     #[must_use]
     pub fn by(&self, profile: Profile) -> usize {
         self.musts.iter().filter(|(_, cover)| *cover == Cover::Case(profile)).count()
     }
 
-    /// How many MUSTs are excepted for a kind of reason.
+    /// Returns the number of MUSTs excepted for this kind of reason.
     #[must_use]
     pub fn excepted(&self, word: &str) -> usize {
         let is = |cover: &Cover| matches!(cover, Cover::Excepted(reason) if reason.kind == word);
         self.musts.iter().filter(|(_, cover)| is(cover)).count()
     }
 
-    /// The table of `--requirements`.
+    /// Renders the table for `--requirements`.
     #[must_use]
     pub fn table(&self) -> String {
         let mut text = format!("{:>4} MUSTs in spec {}\n", self.musts.len(), spec::fingerprint());

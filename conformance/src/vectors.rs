@@ -1,8 +1,7 @@
-//! The test vectors of `spec/vectors`, run against any implementation.
+//! Runs the test vectors of `spec/vectors` against any implementation.
 //!
-//! [`FILES`] is compiled in, so that a copy of the program is enough. An
-//! implementation is whatever answers `(object, input)` with a verdict:
-//! [`own`] is this suite's own stack.
+//! [`FILES`] is compiled in, so the binary is self-contained. An implementation is anything that
+//! answers `(object, input)` with a verdict; [`own`] is this suite's own stack.
 
 pub mod own;
 pub mod program;
@@ -29,33 +28,34 @@ pub const FILES: &[(&str, &str)] = &[
 /// One vector.
 #[derive(Debug, Clone)]
 pub struct Vector {
-    /// Which file.
+    /// The file it comes from.
     pub object: &'static str,
-    /// Its name there.
+    /// Its id in that file.
     pub id: String,
-    /// What it shows.
+    /// The requirements it covers.
     pub req: Vec<String>,
-    /// What goes in.
+    /// Its input.
     pub input: Value,
-    /// `ok` or a class.
+    /// `ok` or an error class.
     pub expect: String,
-    /// What comes out, where something is computed.
+    /// The expected output, if it computes something.
     pub output: Option<Value>,
 }
 
-/// What an implementation said: `ok` or a class, and what it computed.
+/// An implementation's result: `ok` or an error class, and its output.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Answer {
-    /// `ok` or a class of refusal.
+    /// `ok` or an error class.
     pub verdict: String,
-    /// The fields that it computed; those that a vector does not name are ignored.
+    /// The computed fields. Those that a vector does not list are ignored.
     pub output: Map<String, Value>,
 }
 
-/// All vectors, in the order of the files.
+/// Returns all vectors, in file order.
 ///
 /// # Panics
-/// Never on the files of this repository: a test reads them all.
+///
+/// Never with this repository's files, which a test parses.
 #[must_use]
 pub fn all() -> Vec<Vector> {
     let mut all = Vec::new();
@@ -77,7 +77,7 @@ pub fn all() -> Vec<Vector> {
     all
 }
 
-/// What differs between a vector and an answer; `None` when nothing does.
+/// Describes how an answer differs from a vector, or returns `None` if it matches.
 #[must_use]
 pub fn difference(vector: &Vector, answer: &Answer) -> Option<String> {
     if vector.expect != answer.verdict {

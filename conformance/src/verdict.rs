@@ -1,32 +1,32 @@
-//! What a case and a run come to.
+//! Verdicts of cases and exit statuses of runs.
 
-/// What one case found.
+/// The result of one case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Verdict {
-    /// The requirement is kept, as far as this case can see.
+    /// The requirement is met, as far as this case can observe.
     Pass,
-    /// It is broken; says how.
+    /// The requirement is violated, with details.
     Fail(String),
-    /// A SHOULD is not followed; says how.
+    /// A SHOULD is not followed, with details.
     Warn(String),
-    /// Measured, not judged.
+    /// A measurement without a pass condition.
     Info(String),
-    /// The target said that it lacks this, and is believed.
+    /// The target declares that it lacks this feature, and is trusted.
     Unsupported(String),
-    /// The profile does not allow it, or the set-up lacks something.
+    /// The profile does not allow the case, or the setup lacks something.
     NotTested(String),
-    /// Nothing that decides was seen.
+    /// Nothing conclusive was observed.
     Inconclusive(String),
-    /// Failed, as was known before.
+    /// Failed, as listed in the known failures.
     ExpectedFail(String),
-    /// Passed, though it was known to fail.
+    /// Passed, although listed in the known failures.
     UnexpectedPass,
-    /// The suite itself went wrong.
+    /// An error in the suite itself.
     Error(String),
 }
 
 impl Verdict {
-    /// One word, the same in every report.
+    /// Returns its name, which is the same in every report.
     #[must_use]
     pub fn word(&self) -> &'static str {
         match self {
@@ -43,7 +43,7 @@ impl Verdict {
         }
     }
 
-    /// What is said besides the word; empty for a pass.
+    /// Returns its details; empty for a pass.
     #[must_use]
     pub fn detail(&self) -> &str {
         match self {
@@ -61,44 +61,45 @@ impl Verdict {
     }
 }
 
-/// What a case's steps come to: the first verdict that is no pass ends it.
+/// The result of a case's steps. The first verdict other than a pass ends the case.
 pub type Judged = Result<(), Verdict>;
 
-/// Fails with a text unless something holds.
+/// Fails with a message unless `holds` is true.
 ///
 /// # Errors
+///
 /// The failure.
 pub fn check(holds: bool, text: impl FnOnce() -> String) -> Judged {
     if holds { Ok(()) } else { Err(Verdict::Fail(text())) }
 }
 
-/// The verdict of a case's steps.
+/// Converts the result of a case's steps into a verdict.
 #[must_use]
 pub fn verdict(judged: Judged) -> Verdict {
     judged.err().unwrap_or(Verdict::Pass)
 }
 
-/// How a run ends for whoever called it.
+/// The exit status of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
-    /// Every selected MUST passed, at least one ran, and the sanity case held at the end.
+    /// Every selected MUST passed, at least one ran, and the final sanity check passed.
     Passed,
-    /// Something failed, or passed against the list.
+    /// A case failed, or a known failure passed.
     Failed,
-    /// Nothing failed, and not everything could be decided.
+    /// Nothing failed, but some cases were inconclusive.
     Inconclusive,
-    /// Nobody answers, or not even an honest peer is served.
+    /// The target does not respond, or does not even serve an honest peer.
     Unreachable,
-    /// The suite does not agree with its own vectors, or has an error.
+    /// The suite disagrees with its own vectors, or has an internal error.
     SelfCheck,
     /// No case was selected, or none of them ran.
     NothingSelected,
-    /// The command line is wrong.
+    /// The command line is invalid.
     Usage,
 }
 
 impl Exit {
-    /// The process's exit code.
+    /// Returns the process exit code.
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
@@ -112,7 +113,7 @@ impl Exit {
         }
     }
 
-    /// Of the cases' verdicts alone, sanity apart.
+    /// Derives the status from the cases' verdicts, ignoring the sanity check.
     #[must_use]
     pub fn of<'a>(verdicts: impl Iterator<Item = &'a Verdict>) -> Self {
         let (mut ran, mut unsure, mut failed, mut broken) = (false, false, false, false);

@@ -1,4 +1,4 @@
-//! What the target's user has written, as it comes to its recipient.
+//! Messages from the target's user, as their recipient receives them.
 
 use crate::ctx::Ctx;
 use crate::peer::Link;
@@ -13,19 +13,19 @@ use crate::stack::v1::{self, AckResult, RefusalReason};
 use crate::stage::{Parcel, Text, acknowledged, answer, came, settle, stored, text_changed};
 use crate::verdict::{Judged, Verdict, check};
 
-/// A message of the target's user, opened by whom it is for.
+/// A message from the target's user, opened by its recipient.
 #[derive(Debug, Clone)]
 pub struct Written {
-    /// As it came.
+    /// The frame as received.
     pub msg: v1::Msg,
     /// Its envelope.
     pub envelope: Envelope,
-    /// What is in it.
+    /// Its content.
     pub opened: Opened,
 }
 
 impl Written {
-    /// Opens one.
+    /// Opens a received message.
     #[must_use]
     pub fn read(msg: &v1::Msg, key: &SealingKey, me: &[u8; 32]) -> Option<Self> {
         let envelope = Envelope::read(&msg.envelope).ok()?;
@@ -33,19 +33,19 @@ impl Written {
         Some(Self { msg: msg.clone(), envelope, opened })
     }
 
-    /// Its message id.
+    /// Returns its message id.
     #[must_use]
     pub fn id(&self) -> [u8; 32] {
         self.opened.signed.message_id()
     }
 
-    /// As it was handed over.
+    /// Returns its envelope as a parcel.
     #[must_use]
     pub fn parcel(&self) -> Parcel {
         Parcel::of(self.msg.envelope.clone(), self.opened.purge_key)
     }
 
-    /// The line of a receipt for it.
+    /// Returns the receipt entry that confirms it.
     #[must_use]
     pub fn confirmation(&self) -> ReceiptEntry {
         let signed_hash = signed_hash(&self.opened.signed_bytes);
@@ -53,10 +53,11 @@ impl Written {
     }
 }
 
-/// Waits for a message with this id; it is not answered.
+/// Waits for the message with this id, without acknowledging it.
 ///
 /// # Errors
-/// A failure when it does not come, though what is sent later is answered.
+///
+/// A failure if it does not arrive although the target answers a later frame.
 pub async fn comes(
     link: &mut Link,
     person: &Person,
@@ -78,10 +79,11 @@ pub async fn comes_to(
     next(link, person, key, "the message does not arrive", |found| found.id() == *message_id).await
 }
 
-/// Waits for what `fits` of what the target's user, or the target, has written to somebody.
+/// Waits for a message to `person`, from the target or its user, that matches `fits`.
 ///
 /// # Errors
-/// A failure, in these words, when nothing does, though what is sent later is answered.
+///
+/// A failure with the text `missing` if none arrives although the target answers a later frame.
 pub async fn next(
     link: &mut Link,
     person: &Person,
@@ -103,7 +105,8 @@ pub async fn next(
     }
 }
 
-/// How often a message came so far without being waited for, sealed to `key`.
+/// Counts the copies of a message, sealed to the person's usual key, among the frames skipped so
+/// far.
 #[must_use]
 pub fn came_so_far(link: &Link, person: &Person, message_id: &[u8; 32]) -> usize {
     let (me, key) = (person.identity(), person.sealing_key());
@@ -116,9 +119,10 @@ pub fn came_so_far(link: &Link, person: &Person, message_id: &[u8; 32]) -> usize
     link.passed_over.iter().filter(read).count()
 }
 
-/// Waits for a message, and says that it is stored; no receipt follows.
+/// Waits for a message and acknowledges it as stored, without sending a receipt.
 ///
 /// # Errors
+///
 /// As [`comes`].
 pub async fn taken(
     link: &mut Link,
@@ -127,12 +131,12 @@ pub async fn taken(
 ) -> Result<Written, Verdict> {
     let written = comes(link, person, message_id).await?;
     answer(link, &written.parcel(), AckResult::Stored).await;
-    // The Ack has been judged when what comes behind it is answered.
+    // The Ack has been processed once a later frame is answered.
     settle(link).await?;
     Ok(written)
 }
 
-/// Says that an envelope is refused.
+/// Refuses an envelope with this reason.
 pub async fn decline(link: &mut Link, written: &Written, reason: RefusalReason) {
     let ack = v1::Ack {
         id: written.parcel().id.to_vec(),
@@ -143,10 +147,11 @@ pub async fn decline(link: &mut Link, written: &Written, reason: RefusalReason) 
     link.send(&Frame::Ack(ack)).await;
 }
 
-/// A receipt with these lines, which the target stores or knows.
+/// Sends a receipt with these entries, which the target must store or already have.
 ///
 /// # Errors
-/// When it refuses it, or does not answer.
+///
+/// If the target refuses it or does not respond.
 pub async fn confirm(
     ctx: &mut Ctx,
     link: &mut Link,
@@ -157,9 +162,10 @@ pub async fn confirm(
     send(ctx, link, from, card, kind::RECEIPT, receipt(entries)).await.map(drop)
 }
 
-/// A body that nobody sees, from somebody, which the target stores.
+/// Sends a body that is not user-visible, which the target must store.
 ///
 /// # Errors
+///
 /// As [`confirm`].
 pub async fn send(
     ctx: &mut Ctx,
@@ -174,10 +180,11 @@ pub async fn send(
     Ok(text)
 }
 
-/// A text with a place in a chain, which the target stores.
+/// Sends a text at a given position in a chain, which the target must store.
 ///
 /// # Errors
-/// When it does not.
+///
+/// If it does not.
 pub async fn numbered(
     ctx: &mut Ctx,
     link: &mut Link,

@@ -1,4 +1,4 @@
-//! The program itself, against targets that are known to be right, wrong or nothing at all.
+//! Tests of the binary against targets that are known to be correct, faulty or null.
 
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
@@ -10,7 +10,7 @@ use conformance::nulls::{self, Kind};
 use conformance::stack::link::{End, Who};
 use conformance::stack::noise::Role;
 
-/// Serves each connection in a thread of its own until the test's process ends.
+/// Serves each connection in its own thread until the test process exits.
 fn serve(each: fn(TcpStream)) -> SocketAddr {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("loopback has free ports");
     let address = listener.local_addr().expect("it is bound");
@@ -34,8 +34,8 @@ fn against(target: SocketAddr, run: &str) -> Output {
     conformance(&["--target", &target.to_string(), "--run", run])
 }
 
-/// The suite mostly waits for its target, and each run has a target of its own or one that serves
-/// many.
+/// Runs these in parallel. The suite mostly waits for its target, and each run has its own target
+/// or one that serves many.
 fn at_once<T: Send>(runs: impl IntoIterator<Item = T>, run: impl Fn(T) + Sync) {
     thread::scope(|scope| {
         for one in runs {
@@ -44,20 +44,20 @@ fn at_once<T: Send>(runs: impl IntoIterator<Item = T>, run: impl Fn(T) + Sync) {
     });
 }
 
-/// What a node does with bytes that its end of the link refuses.
+/// A test node's reaction to bytes that its link endpoint rejects.
 #[derive(Clone, Copy, PartialEq)]
 enum Refusal {
-    /// What the documents say.
+    /// Closes, as the spec requires.
     Close,
-    /// Says something first.
+    /// Sends something before closing.
     Tell,
-    /// Waits for ever.
+    /// Waits indefinitely.
     Wait,
 }
 
-/// A node that speaks links and nothing else, out of the suite's own stack.
+/// A node built from the suite's own stack that implements only links.
 fn node(stream: TcpStream, refusal: Refusal) -> std::io::Result<()> {
-    // One secret for all links, which `link.share-fresh` finds.
+    // The same secret for all links, which `link.share-fresh` detects.
     node_with(stream, refusal, [9; 32])
 }
 
@@ -83,7 +83,7 @@ fn node_with(mut stream: TcpStream, refusal: Refusal, secret: [u8; 32]) -> std::
 }
 
 fn closing(stream: TcpStream) {
-    // Whoever was refused may have gone before.
+    // A rejected peer may have disconnected already.
     let _gone = node(stream, Refusal::Close);
 }
 
@@ -231,7 +231,7 @@ fn a_program_that_lies_on_one_vector_is_noticed() {
     assert!(exit == 1 && text.contains(" 1 differ"), "{exit}: {text}");
     let (exit, text) = run("small", "40s/\"verdict\":\"[a-z]*\"/\"verdict\":\"unsupported\"/");
     assert!(exit == 0 && text.contains(" 1 not supported"), "{exit}: {text}");
-    // It knows an object that does not exist, so it is not believed where it says unsupported.
+    // It claims to know a nonexistent object, so its "unsupported" is not trusted.
     let all = "1s/unsupported/ok/;40s/\"verdict\":\"[a-z]*\"/\"verdict\":\"unsupported\"/";
     assert_eq!(run("boaster", all).0, 1);
     assert_eq!(code(&conformance(&["vectors", "--impl", "false"])), 4);
@@ -252,11 +252,11 @@ fn runs_that_differ_are_told_from_runs_that_do_not() {
     assert!(text.contains("  fail link.share-fresh: "), "it says why: {text}");
 }
 
-/// One secret for all links of its first seconds, and a new one for each afterwards.
+/// A node that reuses one secret for its first connections, and has a new one for each later one.
 fn forgetful(stream: TcpStream) {
     static LINKS: AtomicU8 = AtomicU8::new(0);
-    // A run has seven connections: two for its role, three for sanity and the probe, two for the
-    // case.
+    // A run makes seven connections: two to detect the role, three for the sanity checks and the
+    // probe, and two for the case.
     let count = LINKS.fetch_add(1, Ordering::Relaxed);
     let secret = if count < 8 { 9 } else { count };
     let _gone = node_with(stream, Refusal::Close, [secret; 32]);
@@ -269,7 +269,7 @@ fn wrong_command_lines_are_told_apart_from_empty_runs() {
     assert_eq!(code(&conformance(&[])), 64);
     assert_eq!(code(&conformance(&["--explain", "no.such-case"])), 64);
     assert_eq!(code(&conformance(&["--target", &target, "--run", "no.such-case"])), 6);
-    // It needs to kill the target, which it may not.
+    // The case needs to kill the target, which this profile does not allow.
     assert_eq!(code(&conformance(&["--target", &target, "--run", "gossip.kill-*"])), 6);
     assert_eq!(code(&conformance(&["--list"])), 0);
     assert_eq!(code(&conformance(&["--explain", "LNK-15"])), 0);

@@ -1,4 +1,4 @@
-//! Compiles the relay service of `proto/` without a `protoc` on the machine.
+//! Compiles the relay service in `proto/` without requiring `protoc`.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let out = PathBuf::from(std::env::var_os("OUT_DIR").ok_or("cargo sets OUT_DIR")?);
     std::fs::write(out.join("relay_descriptors.bin"), compiler.encode_file_descriptor_set())?;
     tonic_prost_build::configure()
-        // Sockets are the caller's.
+        // The caller provides the transport.
         .build_transport(false)
         .compile_fds(compiler.file_descriptor_set())?;
     Ok(())

@@ -1,5 +1,5 @@
-//! Writes the first inputs of every target into a folder, from `spec/vectors`
-//! and from what honest parties say.
+//! Writes the seed inputs of every target into a directory, from `spec/vectors` and from honest
+//! traffic.
 //!
 //! `cargo xtask fuzz --seeds`
 
@@ -19,10 +19,10 @@ use tortalk_seal::fuzzing::seal_plaintext;
 use tortalk_settings::TEMPLATE;
 use tortalk_wire::FrameType;
 
-/// Larger ones slow the fuzzer down and say nothing new.
+/// Larger inputs slow the fuzzer down and add nothing.
 const BYTES_MAX: usize = 8 * 1024;
 
-/// What a real Tor says.
+/// Output of a real Tor.
 const TOR: &[&str] = &[
     "250-PROTOCOLINFO 1\r\n250-AUTH METHODS=SAFECOOKIE COOKIEFILE=\"/a b\\\"c/\\303\\251\"\r\n\
      250-VERSION Tor=\"0.4.9.11\"\r\n250 OK\r\n",
@@ -133,7 +133,7 @@ impl Seeds {
         for text in vectors("recovery").iter().filter_map(|vector| vector["text"].as_str()) {
             self.add("recovery", &[text.as_bytes()])?;
         }
-        // As Tor writes them: the first circuit, and the longest line.
+        // In Tor's format: the first circuit, and the longest line.
         for line in [
             "PROXY TCP6 fc00:dead:beef:4dad::0:1 ::1 1 8443\r\n",
             "PROXY TCP6 fc00:dead:beef:4dad::ffff:ffff ::1 65535 65535\r\n",
@@ -258,7 +258,7 @@ impl Seeds {
         Ok(())
     }
 
-    /// Nothing is known about these beforehand: some bytes of several lengths.
+    /// These targets have no natural seeds, so use arbitrary bytes of several lengths.
     fn machines(&mut self) -> io::Result<()> {
         for target in ["relay_rules", "mesh_events", "mesh_world"] {
             for seed in 0..24_u8 {
@@ -276,7 +276,7 @@ fn me_bytes(key: &tortalk_model::IdentityKey) -> &[u8] {
     key.as_bytes()
 }
 
-/// An envelope with this plaintext, for the key that the target has.
+/// Returns an envelope with this plaintext, sealed to the fuzz target's key.
 fn sealed(mut plain: Vec<u8>) -> Vec<u8> {
     let bucket = tortalk_model::limits::bucket_for(plain.len()).expect("a short message");
     plain.resize(bucket, 0);
@@ -293,7 +293,7 @@ fn sealed(mut plain: Vec<u8>) -> Vec<u8> {
     Envelope::build(&header, &sealed).expect("a bucket").into_bytes()
 }
 
-/// The inputs of a file's vectors, each with its output beside them.
+/// Returns the inputs of a file's vectors, each merged with its output.
 fn vectors(name: &str) -> Vec<Value> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../spec/vectors");
     let text = fs::read_to_string(root.join(format!("{name}.json"))).expect("a file of vectors");

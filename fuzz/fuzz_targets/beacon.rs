@@ -1,4 +1,4 @@
-//! Datagrams of discovery.
+//! Discovery datagrams.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::beacon(bytes));

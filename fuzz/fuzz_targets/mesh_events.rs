@@ -1,4 +1,4 @@
-//! One machine under arbitrary events and hostile peers.
+//! One state machine under arbitrary events and hostile peers.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::mesh_events(bytes));

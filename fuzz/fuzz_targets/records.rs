@@ -1,4 +1,4 @@
-//! What an authenticated peer may send on a link.
+//! Records from an authenticated peer.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::records(bytes));

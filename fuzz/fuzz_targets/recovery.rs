@@ -1,4 +1,4 @@
-//! What becomes of a lost or stolen identity, and the code on the paper.
+//! Recovery statements and recovery codes.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::recovery(bytes));

@@ -1,4 +1,4 @@
-//! What relays answer.
+//! Relay responses.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::rpc_response(bytes));

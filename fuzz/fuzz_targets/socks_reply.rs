@@ -1,4 +1,4 @@
-//! What Tor's SOCKS port answers.
+//! Replies from Tor's SOCKS port.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::socks_reply(bytes));

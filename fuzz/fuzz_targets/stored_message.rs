@@ -1,4 +1,4 @@
-//! Signed messages from one's own disk.
+//! Signed messages read from the local disk.
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::stored_message(bytes));

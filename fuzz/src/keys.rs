@@ -18,8 +18,8 @@ use tortalk_relay::authority_text::parse_authority;
 use tortalk_seal::SealingPublic;
 use tortalk_seal::card_drop::{self, Expected};
 
-/// An accepted card keeps every limit, has what its kind promises, and replaces
-/// nothing that is the same.
+/// Checks that an accepted card is within all limits, has the fields its kind requires, and does
+/// not supersede itself.
 pub fn card(bytes: &[u8]) {
     let Ok(card) = with_any_signature(|| Card::parse(bytes)) else { return };
     judge_card(&card, bytes);
@@ -41,7 +41,7 @@ fn judge_card(card: &Card, bytes: &[u8]) {
         let newest = card.newest_sealing_key(key.not_before);
         let begins = newest.is_some_and(|newest| newest.not_before >= key.not_before);
         assert!(begins || !key.is_valid_at(key.not_before));
-        // Whether it is a key shows here and nowhere before.
+        // The key is validated here for the first time.
         let _other_length_is_refused = SealingPublic::from_bytes(&key.public[..]);
     }
     assert!(!card.supersedes(card));
@@ -54,12 +54,12 @@ fn survives(relay: &RelayAddress) {
     assert_eq!(Authority::parse(&authority.to_bytes()), Ok(authority));
 }
 
-/// A drop whose maker has the read key. The first two bytes choose length and
-/// layout, the rest is what is sealed.
+/// Fuzzes a drop made with the correct read key. The first two bytes select length and layout; the
+/// rest is the plaintext.
 pub fn card_drop(bytes: &[u8]) {
     let Some(([size, layout], plain)) = bytes.split_first_chunk() else { return };
     let (mailbox, read_key, nonce) = (MailboxKey::from_bytes([1; 32]), [2; 32], [3; 24]);
-    // A card's seq stands behind its identity and device.
+    // A card's seq follows its identity and device.
     let seq = plain.get(44..52).and_then(|seq| seq.try_into().ok()).map_or(0, u64::from_be_bytes);
     let size = CARD_BLOB_SIZES[usize::from(*size) % CARD_BLOB_SIZES.len()];
     let mut plain = plain.to_vec();
@@ -68,7 +68,7 @@ pub fn card_drop(bytes: &[u8]) {
     let aad = [CARD_DROP, mailbox.as_bytes(), &seq.to_be_bytes()].concat();
     let (key, nonce) = (SecretKey::from(read_key), Nonce::from(nonce));
     XChaCha20Poly1305::seal(&key, &nonce, &plain, Some(&aad), &mut blob[25..]).expect("short");
-    // Identity and kind are the card's own: what is looked for here is the rest.
+    // Take identity and kind from the card itself, so that the other checks are reached.
     let (kind, identity) = match plain.get(3..36) {
         Some([kind, identity @ ..]) => (*kind, identity.try_into().expect("32 bytes")),
         _ => (0, [0; 32]),
@@ -89,9 +89,9 @@ pub fn card_drop(bytes: &[u8]) {
     judge_card(&card, &plain[2..2 + written.len()]);
 }
 
-/// An accepted invite is written as it came, as bytes, text and QR text.
+/// Checks that an accepted invite round-trips as bytes, text and QR text.
 pub fn invite(bytes: &[u8]) {
-    // The checksum is put right, for the fuzzer cannot find it.
+    // Fix up the checksum, which the fuzzer cannot guess.
     let summed = with_checksum(bytes);
     for bytes in [bytes, &summed] {
         let Ok(invite) = Invite::parse(bytes) else { continue };
@@ -116,8 +116,8 @@ fn with_checksum(bytes: &[u8]) -> Vec<u8> {
     [bytes, &sum[..4]].concat()
 }
 
-/// Text as people paste it. An accepted one is the invite's own text but for case
-/// and white space; a refusal is one line. What is accepted is found with more around it.
+/// Fuzzes pasted text. An accepted text equals the invite's own, apart from case and whitespace,
+/// and is also found inside other text. An error message is one line.
 pub fn invite_text(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     match Invite::find(&text) {
@@ -142,8 +142,8 @@ pub fn invite_text(bytes: &[u8]) {
     }
 }
 
-/// What is said with a recovery key, and the code on the paper as people type it. An accepted
-/// statement is written as it came; a code is read from its own text, and a refusal is one line.
+/// Fuzzes recovery statements and typed recovery codes. An accepted statement or code round-trips,
+/// and an error message is one line.
 pub fn recovery(bytes: &[u8]) {
     if let Ok(statement) = Statement::parse(bytes) {
         assert_eq!(statement.to_bytes()[..], *bytes);
@@ -155,12 +155,12 @@ pub fn recovery(bytes: &[u8]) {
             assert!(!line.is_empty() && line.len() < 200, "{line}");
         }
     }
-    // The checksum is put right, for the fuzzer cannot find it.
+    // Fix up the checksum, which the fuzzer cannot guess.
     if let Some((code, typed)) = bytes.split_first_chunk() {
         let code = Code::from_bytes(*code);
         let text = code.to_text();
         assert_eq!(Code::parse(&text.to_lowercase()), Ok(code));
-        // An error is looked for in one letter, or two: whatever is there, that ends.
+        // The parser searches for a typo in one or two letters; that must terminate on any input.
         if let [at, letter, ..] = typed {
             let mut wrong = text.as_bytes().to_vec();
             wrong[usize::from(*at) % text.len()] = *letter;
@@ -169,7 +169,7 @@ pub fn recovery(bytes: &[u8]) {
     }
 }
 
-/// Addresses as bytes and as an operator types them.
+/// Fuzzes addresses, as bytes and as an operator types them.
 pub fn authority(bytes: &[u8]) {
     if let Ok(authority) = Authority::parse(bytes) {
         assert_eq!(authority.to_bytes(), bytes);

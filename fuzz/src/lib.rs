@@ -1,12 +1,11 @@
-//! What the fuzz targets do, one function each.
+//! The fuzz targets' logic, one function per target.
 //!
-//! Each is all that a program for libFuzzer calls, and all that the regression
-//! test calls, so that both do the same. A function takes any bytes and panics
-//! when something does not hold.
+//! The libFuzzer binaries and the regression test call the same function, so both behave
+//! identically. Each accepts any bytes and panics if an invariant is violated.
 //!
-//! All of it stands on `cfg(fuzzing)`, under which a few crates take hashes for
-//! signatures and leave seals and records in clear (fuzz/README.md). It never
-//! says anything about the cryptography itself.
+//! Everything relies on `cfg(fuzzing)`, under which a few crates replace signatures with hashes and
+//! leave seals and records unencrypted (fuzz/README.md). This crate therefore never tests the
+//! cryptography itself.
 
 #![cfg(any(fuzzing, feature = "inputs", feature = "libfuzzer"))]
 
@@ -33,10 +32,10 @@ pub use seal::{body, envelope, opened, sealed, stored_message};
 pub use wire::{beacon, frame, frame_body};
 pub use world::world as mesh_world;
 
-/// A target's name and what it does.
+/// A target's name and function.
 pub type Target = (&'static str, fn(&[u8]));
 
-/// Every target, in the order of a message's way.
+/// All targets, in the order a message passes through them.
 pub const TARGETS: &[Target] = &[
     ("beacon", beacon),
     ("versions", versions),
@@ -71,7 +70,8 @@ pub const TARGETS: &[Target] = &[
 /// Runs a target on one input.
 ///
 /// # Panics
-/// When something does not hold, and for a name that is no target's.
+///
+/// If an invariant is violated, or there is no target with this name.
 pub fn run(name: &str, bytes: &[u8]) {
     let (_, target) = TARGETS.iter().find(|(known, _)| *known == name).expect("a target's name");
     target(bytes);

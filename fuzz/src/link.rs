@@ -1,4 +1,4 @@
-//! Links: the handshake and what comes after it.
+//! Links: the handshake and the records after it.
 
 use std::sync::Arc;
 
@@ -12,16 +12,16 @@ use tortalk_wire::Frame;
 
 use crate::wire;
 
-/// An accepted list is written as it came; what stands behind it is ignored.
+/// Checks that an accepted version list round-trips, ignoring trailing bytes.
 pub fn versions(bytes: &[u8]) {
     let Some((versions, again)) = tortalk_link::fuzzing::versions(bytes) else { return };
     assert!((1..=VERSIONS_MAX).contains(&versions.len()));
     assert!(bytes.starts_with(&again));
 }
 
-/// Role and pieces come from the first byte. Nobody is let in who did not prove a
-/// key, nothing is heard before, and what an unauthenticated peer makes us keep
-/// and say is bounded.
+/// The first byte selects the role and the chunk size. Checks that no peer is admitted without
+/// proving a key, that no frame is delivered before that, and that the buffering and output an
+/// unauthenticated peer can cause are bounded.
 pub fn link(bytes: &[u8]) {
     with_any_signature(|| hostile(bytes));
 }
@@ -59,8 +59,8 @@ fn hostile(bytes: &[u8]) {
     }
 }
 
-/// What an authenticated peer says: frames come out as the plain decoder has
-/// them, up to the first that ends the link.
+/// Checks that an authenticated peer's frames match those of the plain decoder, up to the first
+/// that ends the link.
 pub fn records(bytes: &[u8]) {
     let Some((&cut, plain)) = bytes.split_first() else { return };
     let (mut us, mut they) = pair();
@@ -68,7 +68,7 @@ pub fn records(bytes: &[u8]) {
     let mut heard = Vec::new();
     let mut ended = false;
     for piece in plain.chunks(usize::from(cut) * 64 + 1) {
-        // A record is a length, the plaintext and a tag that nobody looks at.
+        // A record is a length, the plaintext and a tag that is not checked under fuzzing.
         let length = u16::try_from(piece.len() + 16).expect("a short piece").to_be_bytes();
         ended = us.receive(&[&length, piece, &[0; 16]].concat(), now).is_err();
         while let Some(event) = us.next_event() {
@@ -95,7 +95,7 @@ pub fn records(bytes: &[u8]) {
     assert!(ended || bye || (error.is_none() && !second_auth), "a fault was passed over");
 }
 
-/// Two ends that are through.
+/// Returns two endpoints that have completed the handshake.
 fn pair() -> (Link, Link) {
     let (mut us, mut they) = (end(1, true), end(2, false));
     let now = MonoMillis(0);
@@ -108,7 +108,7 @@ fn pair() -> (Link, Link) {
     (us, they)
 }
 
-/// The smaller end of what a link would say; it is asked as its owner asks.
+/// Drains a link's output as its owner would, checks the announced length, and returns it.
 fn settle(link: &mut Link) -> usize {
     let announced = link.output_len();
     let output = link.take_output();
@@ -142,7 +142,7 @@ impl Entropy for Same {
     }
 }
 
-/// What honest ends say to each other, from which the fuzzer starts.
+/// Returns honest conversations, as seed inputs.
 pub fn conversations() -> Vec<Vec<u8>> {
     let now = MonoMillis(0);
     let (mut us, mut they) = (end(1, true), end(2, false));

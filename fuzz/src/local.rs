@@ -1,4 +1,4 @@
-//! What comes from this machine: the control socket, settings, the database, Tor's ports.
+//! Local input: the control socket, settings, the database and Tor's ports.
 
 use tortalk_node::control::protocol::RequestLine;
 use tortalk_settings::{Encoding, Settings};
@@ -7,7 +7,7 @@ use tortalk_tor::fuzzing::{control_messages, control_quote, control_words, socks
 /// The longest reply: a name of 255 bytes.
 const SOCKS_REPLY_BYTES_MAX: usize = 262;
 
-/// An accepted line survives being written; a refusal is one line too.
+/// Checks that an accepted line round-trips, and that an error response is one line too.
 pub fn control(bytes: &[u8]) {
     match RequestLine::parse(bytes) {
         Ok(line) => {
@@ -23,8 +23,8 @@ pub fn control(bytes: &[u8]) {
     }
 }
 
-/// The first byte says in which pieces the others come: that changes nothing. A message takes
-/// limited room, and a value survives being quoted.
+/// The first byte selects the chunk size, which must not affect the result. Also checks that a
+/// message's size is bounded and that values round-trip through quoting.
 pub fn tor_control(bytes: &[u8]) {
     let Some((&cut, bytes)) = bytes.split_first() else { return };
     let messages = control_messages(bytes, bytes.len());
@@ -37,8 +37,8 @@ pub fn tor_control(bytes: &[u8]) {
     }
 }
 
-/// A file is settings or one line that names one of its lines. What is text can be written as
-/// it was.
+/// Checks that a file either parses or gives a one-line error that names one of its lines, and that
+/// decoded text re-encodes to the same bytes.
 pub fn settings(bytes: &[u8]) {
     if let Ok((text, encoding)) = Encoding::read(bytes) {
         assert_eq!(encoding.bytes(&text), bytes);
@@ -56,7 +56,7 @@ pub fn settings(bytes: &[u8]) {
     }
 }
 
-/// A reply is taken to its end and no further, whatever follows it.
+/// Checks that a reply is consumed exactly to its end, whatever follows it.
 pub fn socks_reply(bytes: &[u8]) {
     let Some((end, said)) = read(bytes) else { return };
     assert!((2..=SOCKS_REPLY_BYTES_MAX).contains(&end), "{end} bytes were taken");
@@ -64,7 +64,7 @@ pub fn socks_reply(bytes: &[u8]) {
     assert!((0..end).all(|cut| read(&bytes[..cut]).is_none()), "part of a reply was enough");
 }
 
-/// The first byte chooses the kind of row. What is a row is written as it came.
+/// The first byte selects the kind of row. Checks that a valid row round-trips.
 pub fn row(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     let again = tortalk_store::fuzzing::row_again(kind % tortalk_store::fuzzing::ROWS, bytes);

@@ -1,5 +1,5 @@
-//! One machine under arbitrary events: what its user, its clock, its disk and its
-//! peers do, who keep to no rule but that they cannot forge each other's keys.
+//! One state machine under arbitrary events from its user, clock, disk and peers. The peers obey no
+//! rule, except that they cannot forge each other's keys.
 
 mod puppet;
 mod saying;
@@ -9,19 +9,19 @@ use arbitrary::{Arbitrary, Unstructured};
 
 use stage::Stage;
 
-/// Events of one run. More would take longer than they tell.
+/// Maximum events per run; more would cost more time than they add coverage.
 const EVENTS_MAX: usize = 96;
 
-/// Something that happens to the machine.
+/// An event for the state machine.
 #[derive(Debug, Arbitrary)]
 pub(crate) enum Happening {
-    /// Somebody is linked, and says who they are, as far as they like.
+    /// A peer links, optionally introducing itself.
     Link {
         who: u8,
         dialled: bool,
         introduced: bool,
     },
-    /// A link ends; from 128 on for a fault of the peer's.
+    /// A link ends; from 128 upwards, because of a protocol violation by the peer.
     Unlink {
         link: u8,
     },
@@ -36,7 +36,7 @@ pub(crate) enum Happening {
     Wait {
         ms: Time,
     },
-    /// The wall clock jumps by so many half hours.
+    /// The wall clock jumps by this many half hours.
     Clock {
         half_hours: i16,
     },
@@ -48,7 +48,7 @@ pub(crate) enum Happening {
         reached: bool,
     },
     AddressUp,
-    /// The process ends and starts again.
+    /// The process restarts.
     Restart,
     /// The next commit fails.
     DiskFull,
@@ -66,7 +66,7 @@ pub(crate) enum Time {
     Hours(u8),
 }
 
-/// A frame of a peer.
+/// A frame from a peer.
 #[derive(Debug, Arbitrary)]
 pub(crate) enum Saying {
     Proofs {
@@ -93,7 +93,7 @@ pub(crate) enum Saying {
     Bye {
         reason: u8,
     },
-    /// An envelope for us with a message in it.
+    /// An envelope for us that contains a message.
     Message {
         body: Telling,
         from: u8,
@@ -102,12 +102,12 @@ pub(crate) enum Saying {
         days: u8,
         spoilt: bool,
     },
-    /// Something that was said before, by whomever.
+    /// A replay of an earlier envelope from any peer.
     Again {
         nth: u8,
         ttl: u8,
     },
-    /// An envelope for somebody else, or nobody.
+    /// An envelope for another peer, or for an unknown mailbox.
     Carried {
         to: u8,
         ttl: u8,
@@ -136,7 +136,7 @@ pub(crate) enum Saying {
     },
 }
 
-/// What a message of a peer says.
+/// The body of a peer's message.
 #[derive(Debug, Arbitrary)]
 pub(crate) enum Telling {
     Text { counter: u8, chain: u8, salt: u8 },
@@ -148,7 +148,7 @@ pub(crate) enum Telling {
     Unknown { kind: u16, bytes: Vec<u8> },
 }
 
-/// What the user wants.
+/// A user command.
 #[derive(Debug, Arbitrary)]
 pub(crate) enum Wish {
     Write { len: u16 },
@@ -166,7 +166,7 @@ pub(crate) enum Wish {
     Cancel { nth: u8 },
 }
 
-/// What a relay says, or what becomes of the connection with it.
+/// A relay's response, or a change of its connection.
 #[derive(Debug, Arbitrary)]
 pub(crate) enum RelaySaying {
     Up { half_hours: i16, epoch: u8 },
@@ -181,9 +181,9 @@ pub(crate) enum RelaySaying {
     CardFound { of: u8, seq: u8, genuine: bool },
 }
 
-/// Nothing that was accepted is lost, each message is shown once, no state is
-/// ahead of its evidence, nothing is spread at ttl 0, tables are bounded, and what
-/// is said stands in the store.
+/// Checks that nothing accepted is lost, each message is shown once, no state is ahead of its
+/// evidence, nothing is forwarded at TTL 0, tables are bounded, and all output is backed by the
+/// store.
 pub fn events(bytes: &[u8]) {
     let mut unstructured = Unstructured::new(bytes);
     let mut stage = Stage::new();

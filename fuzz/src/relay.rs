@@ -1,4 +1,4 @@
-//! What passes between a relay and its clients.
+//! Messages between a relay and its clients.
 
 use prost::Message;
 use tortalk_keys::RelaySecret;
@@ -18,8 +18,8 @@ use tortalk_rpc::{
     PutCardAnswer, SyncAnswer, mailbox_asked, v1,
 };
 
-/// The first byte chooses the request. An accepted one survives being written,
-/// and the rules that need no store take it without panic.
+/// The first byte selects the request. Checks that an accepted one round-trips, and that the
+/// stateless rules do not panic on it.
 pub fn request(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 6 {
@@ -38,7 +38,7 @@ pub fn request(bytes: &[u8]) {
     }
 }
 
-/// The first byte chooses the answer. An accepted one survives being written.
+/// The first byte selects the response. Checks that an accepted one round-trips.
 pub fn response(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 5 {
@@ -55,9 +55,10 @@ pub fn response(bytes: &[u8]) {
     }
 }
 
-/// A line that names a circuit is a whole one of text, and no beginning of it is.
+/// Checks that an accepted circuit header is one complete ASCII line, and that no prefix of it is
+/// accepted.
 pub fn circuit(bytes: &[u8]) {
-    // The relay reads no more before it looks.
+    // The relay reads no more than this before parsing.
     let bytes = &bytes[..bytes.len().min(CIRCUIT_LINE_BYTES_MAX)];
     let Ok(origin) = Origin::from_line(bytes) else { return };
     assert!(matches!(origin, Origin::Circuit(_)));
@@ -66,7 +67,7 @@ pub fn circuit(bytes: &[u8]) {
     assert!((0..bytes.len()).all(|end| Origin::from_line(&bytes[..end]).is_err()));
 }
 
-/// Reads a message, and reads it again from what it is written as.
+/// Parses a message and checks that it round-trips.
 fn survives<P, T>(bytes: &[u8]) -> Option<T>
 where
     P: Message + Default + From<T>,

@@ -15,12 +15,12 @@ use tortalk_relay::store::{Queued, Reader as _, Writer as _};
 use tortalk_relay_memory::MemoryBackend;
 use tortalk_rpc::{CardDrop, PutCard, PutCardResult};
 
-/// Small ones, so that the fuzzer comes to their ends.
+/// Small quotas, so that the fuzzer reaches them.
 const QUOTAS: Quotas = Quotas { mailbox_bytes: 24_000, total_bytes: 50_000, mailboxes: 3 };
 const OWNERS: usize = 4;
 const HOUR: u64 = 3_600_000;
 
-/// What happens between two commits, and what is done when it is over.
+/// The operations of one transaction, and what follows it.
 #[derive(Debug, Arbitrary)]
 struct Turn {
     deeds: Vec<Deed>,
@@ -31,7 +31,7 @@ struct Turn {
 #[derive(Debug, Arbitrary)]
 enum End {
     Commits,
-    /// The transaction fails: nothing of it happened.
+    /// The transaction fails and has no effect.
     Fails,
     /// It commits, and an owner pulls and acknowledges.
     Pulled {
@@ -49,9 +49,9 @@ enum Deed {
     Sweep,
 }
 
-/// What was committed with `Stored` is given to its owner until it is
-/// acknowledged, purged or expired, and nothing of a transaction that failed is.
-/// Sums are right and within the quotas; a drop's sequence only rises.
+/// Checks that an envelope committed as `Stored` is delivered to its owner until it is
+/// acknowledged, purged or expired, and that nothing from a failed transaction is. Totals must be
+/// correct and within the quotas, and a drop's sequence number may only increase.
 pub fn rules(bytes: &[u8]) {
     let Ok(turns) = Vec::<Turn>::arbitrary(&mut Unstructured::new(bytes)) else { return };
     let mut relay = Relay::new();
@@ -67,10 +67,10 @@ struct Relay {
     known: Known,
 }
 
-/// What the relay has said.
+/// The expected state, from the relay's responses.
 #[derive(Clone, Default)]
 struct Known {
-    /// Held for somebody, so that it has to come back.
+    /// Stored envelopes with their owners, which must be delivered.
     held: Vec<(usize, Envelope)>,
     registered_until: [UnixMillis; OWNERS],
     card_seq: [u64; OWNERS],
@@ -154,7 +154,7 @@ impl Relay {
             }
             Deed::Sweep => {
                 batch.sweep().expect("memory");
-                // Cards and mailboxes of those who stayed away are forgotten.
+                // Cards and mailboxes of absent owners are deleted.
                 known.card_seq = [0; OWNERS];
             }
         }
@@ -177,7 +177,7 @@ impl Relay {
         Envelope::build(&header, &sealed).expect("a bucket and a whole hour")
     }
 
-    /// What is said now, against what was said before.
+    /// Checks the current state against the earlier responses.
     fn check(&mut self) {
         let now = self.now;
         let alive = |until: UnixMillis| until >= now;

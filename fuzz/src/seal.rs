@@ -1,4 +1,4 @@
-//! Envelopes and what is in them.
+//! Envelopes and their contents.
 
 use tortalk_keys::fuzzing::with_any_signature;
 use tortalk_keys::{IdentitySecret, Signature};
@@ -9,8 +9,8 @@ use tortalk_model::{Envelope, EnvelopeHeader, IdentityKey, MailboxKey, PurgeKey,
 use tortalk_seal::fuzzing::{plaintext_of, seal_plaintext};
 use tortalk_seal::{Body, BodyType, OpenedMessage, SealingSecret, SignedMessage, open};
 
-/// An accepted envelope is exactly its fields, within its limit, and its id is
-/// that of its bytes.
+/// Checks that an accepted envelope round-trips, is within its size limit, and has the id of its
+/// bytes.
 pub fn envelope(bytes: &[u8]) {
     let Ok(envelope) = Envelope::parse(bytes.to_vec()) else { return };
     assert!(bytes.len() <= ENVELOPE_BYTES_MAX);
@@ -22,8 +22,8 @@ pub fn envelope(bytes: &[u8]) {
     assert_eq!(envelope.into_bytes(), bytes);
 }
 
-/// Whatever an envelope contains, opening it gives a message for us or an error.
-/// The key's name in the header is put right first.
+/// Checks that opening any envelope gives a message for us or an error. The key id in the header is
+/// fixed up first.
 pub fn sealed(bytes: &[u8]) {
     let mut bytes = bytes.to_vec();
     if let Some(place) = bytes.get_mut(35..43) {
@@ -33,8 +33,8 @@ pub fn sealed(bytes: &[u8]) {
     with_any_signature(|| judge(&envelope));
 }
 
-/// Any plaintext inside a seal that opens. Its first 32 bytes are the purge key,
-/// to which the header is made to commit.
+/// Fuzzes the plaintext of a valid seal. Its first 32 bytes are the purge key, to which the header
+/// is made to commit.
 pub fn opened(bytes: &[u8]) {
     let Some(purge_key) = bytes.first_chunk() else { return };
     let fits = BUCKETS.into_iter().find(|&bucket| bucket >= bytes.len());
@@ -68,7 +68,7 @@ fn judge(envelope: &Envelope) {
     assert_eq!(again.as_ref(), Ok(message.message()), "what was opened cannot be stored");
 }
 
-/// The plaintext that an honest sender would have sealed.
+/// Returns the plaintext that an honest sender would have sealed.
 fn plaintext(message: &OpenedMessage) -> Vec<u8> {
     let signed = message.bytes();
     let length = u32::try_from(signed.len()).expect("a short message").to_be_bytes();
@@ -79,7 +79,7 @@ fn plaintext(message: &OpenedMessage) -> Vec<u8> {
     plain
 }
 
-/// The signed bytes, written anew from the fields.
+/// Re-encodes the signed bytes from the fields.
 fn signed_bytes(message: &OpenedMessage) -> Vec<u8> {
     let fields = message.message().fields();
     let body = fields.body.to_bytes().expect("a body that was read");
@@ -98,7 +98,7 @@ fn signed_bytes(message: &OpenedMessage) -> Vec<u8> {
     .concat()
 }
 
-/// Type and body. An accepted one is written as it came.
+/// The input is a type and a body. Checks that an accepted one round-trips.
 pub fn body(bytes: &[u8]) {
     let Some((kind, bytes)) = bytes.split_first_chunk() else { return };
     let kind = BodyType(u16::from_be_bytes(*kind));
@@ -111,7 +111,7 @@ pub fn body(bytes: &[u8]) {
     }
 }
 
-/// Signed bytes and signature of a message from the disk.
+/// The input is a stored message's signed bytes and signature.
 pub fn stored_message(bytes: &[u8]) {
     let Some((bytes, signature)) = bytes.split_last_chunk() else { return };
     let stored = || SignedMessage::from_stored(bytes.to_vec(), Signature::from_bytes(*signature));

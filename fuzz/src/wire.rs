@@ -3,7 +3,7 @@
 use tortalk_model::limits::{BEACON_BYTES_MAX, BEACON_PORT_MIN, FRAME_BYTES_MAX};
 use tortalk_wire::{Beacon, Frame, FrameDecoder, FrameError, FrameType};
 
-/// An accepted datagram has a limit, and what it says survives being written.
+/// Checks that an accepted datagram is within its limits and round-trips.
 pub fn beacon(bytes: &[u8]) {
     let Ok(beacon) = Beacon::decode(bytes) else { return };
     assert!(bytes.len() <= BEACON_BYTES_MAX && beacon.port >= BEACON_PORT_MIN);
@@ -11,8 +11,8 @@ pub fn beacon(bytes: &[u8]) {
     assert_eq!(Beacon::decode(&beacon.encode()), Ok(beacon));
 }
 
-/// The first byte says how the rest is cut. Frames and errors do not depend on
-/// it, and each frame survives being written.
+/// The first byte selects the chunk size, which must not affect frames or errors. Also checks that
+/// each frame round-trips.
 pub fn frame(bytes: &[u8]) {
     let Some((&cut, stream)) = bytes.split_first() else { return };
     let whole = decode(&[stream]);
@@ -21,7 +21,7 @@ pub fn frame(bytes: &[u8]) {
     whole.0.iter().for_each(survives);
 }
 
-/// The first byte chooses the type, the rest is the body.
+/// The first byte selects the type; the rest is the body.
 pub fn frame_body(bytes: &[u8]) {
     let Some((&kind, body)) = bytes.split_first() else { return };
     let (kind, _) = FrameType::ALL[usize::from(kind) % FrameType::ALL.len()];
@@ -35,7 +35,8 @@ pub fn frame_body(bytes: &[u8]) {
     }
 }
 
-/// Every frame of a stream that comes in these pieces, and what ended it.
+/// Decodes a stream that arrives in these pieces. Returns its frames and the error that ended it,
+/// if any.
 pub(crate) fn decode(pieces: &[&[u8]]) -> (Vec<Frame>, Option<FrameError>) {
     let mut decoder = FrameDecoder::new();
     let mut frames = Vec::new();

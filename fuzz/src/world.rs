@@ -1,4 +1,4 @@
-//! Some nodes and relays in the simulator, with incidents of the fuzzer's choice.
+//! Runs a few nodes and relays in the simulator, with incidents chosen by the fuzzer.
 
 use arbitrary::{Arbitrary, Unstructured};
 use tortalk_sim::plan::{
@@ -7,7 +7,7 @@ use tortalk_sim::plan::{
 use tortalk_sim::time::{DAY, HOUR, Moment};
 use tortalk_sim::{Keep, run};
 
-/// Incidents of one world. More would take longer than they tell.
+/// Maximum incidents per world; more would cost more time than they add coverage.
 const INCIDENTS_MAX: usize = 24;
 
 #[derive(Debug, Arbitrary)]
@@ -48,7 +48,7 @@ enum Lying {
     Junk,
 }
 
-/// How long after the last incident the next one comes.
+/// The delay between one incident and the next.
 #[derive(Debug, Clone, Copy, Arbitrary)]
 enum Pause {
     None,
@@ -75,9 +75,8 @@ enum What {
     Read { device: u8 },
 }
 
-/// Every invariant of the simulator holds to the end: nothing accepted is lost,
-/// nothing is shown twice or ahead of its evidence, nothing spreads at ttl 0,
-/// every table is bounded.
+/// Checks all simulator invariants to the end: nothing accepted is lost, nothing is shown twice or
+/// ahead of its evidence, nothing is forwarded at TTL 0, and every table is bounded.
 pub fn world(bytes: &[u8]) {
     let Ok(world) = World::arbitrary(&mut Unstructured::new(bytes)) else { return };
     let outcome = run(&world.plan(), Keep::Last);

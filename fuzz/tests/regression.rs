@@ -1,4 +1,4 @@
-//! Every input of the corpora and every former crash, on the stable compiler.
+//! Replays every corpus input and every former crash, on the stable compiler.
 
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
@@ -6,10 +6,10 @@ use std::{fs, thread};
 
 use tortalk_fuzz::{TARGETS, run};
 
-/// All corpora together, so that the repository stays small.
+/// Size limit for all corpora together, to keep the repository small.
 const CORPUS_BYTES_MAX: u64 = 1_500_000;
 
-/// Names the input of which a target has panicked.
+/// Guard that reports the current input if a target panics.
 struct Running<'a>(&'a Path);
 
 impl Drop for Running<'_> {
@@ -26,7 +26,7 @@ fn every_known_input_passes() {
         let paths = ["corpus", "crashes"].into_iter().flat_map(move |folder| files(folder, target));
         paths.map(move |path| (target, path))
     };
-    // What takes longest comes last in the list of targets, and is begun first here.
+    // The slowest targets are last in the list, and are started first here.
     let inputs: Vec<_> = TARGETS.iter().flat_map(|(target, _)| known(target)).collect();
     assert!(inputs.len() >= TARGETS.len(), "{} inputs: the corpora are missing", inputs.len());
     let waiting = Mutex::new(inputs);

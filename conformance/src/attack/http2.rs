@@ -1,5 +1,5 @@
-//! HTTP/2 by the byte (RFC 9113), as far as attackers need it: frames and a request's
-//! headers, without flow control and without manners.
+//! Raw HTTP/2 (RFC 9113) for attackers: frames and request headers, without flow control or
+//! protocol compliance.
 
 use std::io;
 
@@ -8,7 +8,7 @@ use tokio::net::TcpStream;
 
 use super::Attacker;
 
-/// What a client says first (RFC 9113, section 3.4).
+/// The client connection preface (RFC 9113, section 3.4).
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
 /// Frame types (RFC 9113, section 6).
@@ -36,7 +36,7 @@ pub const END_HEADERS: u8 = 4;
 /// `SETTINGS_INITIAL_WINDOW_SIZE`.
 const INITIAL_WINDOW_SIZE: u16 = 4;
 
-/// One frame.
+/// Encodes one frame.
 #[must_use]
 pub fn frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Vec<u8> {
     let length = (payload.len() as u32).to_be_bytes();
@@ -46,7 +46,7 @@ pub fn frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// A header without indexing (RFC 7541, section 6.2.2), with a name of its own.
+/// Encodes a literal header without indexing and with a new name (RFC 7541, section 6.2.2).
 #[must_use]
 pub fn header(name: &str, value: &str) -> Vec<u8> {
     let mut bytes = vec![0];
@@ -57,7 +57,7 @@ pub fn header(name: &str, value: &str) -> Vec<u8> {
     bytes
 }
 
-/// An integer with a prefix of 7 bits (RFC 7541, section 5.1).
+/// Appends an integer with a 7-bit prefix (RFC 7541, section 5.1).
 fn integer(bytes: &mut Vec<u8>, value: usize) {
     const PREFIX: usize = 127;
     if value < PREFIX {
@@ -72,7 +72,7 @@ fn integer(bytes: &mut Vec<u8>, value: usize) {
     bytes.push(rest as u8);
 }
 
-/// The headers of a gRPC call, `:method` and `:scheme` by their indices.
+/// Encodes the headers of a gRPC call, with `:method` and `:scheme` indexed.
 #[must_use]
 pub fn call(method: &str) -> Vec<u8> {
     let path = format!("/tortalk.v1.RelayService/{method}");
@@ -86,7 +86,7 @@ pub fn call(method: &str) -> Vec<u8> {
     .concat()
 }
 
-/// A connection that has said its preface.
+/// A connection that has sent its preface.
 #[derive(Debug)]
 pub struct Connection {
     stream: TcpStream,
@@ -94,10 +94,11 @@ pub struct Connection {
 }
 
 impl Connection {
-    /// Connects and says the preface, with a window for what the target sends.
+    /// Connects and sends the preface, advertising `window` as the receive window.
     ///
     /// # Errors
-    /// When the target takes no connection.
+    ///
+    /// If the target does not accept the connection.
     pub async fn open(attacker: &Attacker, window: u32) -> io::Result<Self> {
         let mut stream = attacker.connect().await?;
         let setting =
@@ -107,26 +108,28 @@ impl Connection {
         Ok(Self { stream, next_stream: 1 })
     }
 
-    /// The id of a stream that was not used yet.
+    /// Allocates a new stream id.
     pub fn stream(&mut self) -> u32 {
         let stream = self.next_stream;
         self.next_stream += 2;
         stream
     }
 
-    /// Writes, and reads away what the target has said, without waiting for it.
+    /// Discards pending input without blocking, then writes.
     ///
     /// # Errors
-    /// When the target has closed the connection.
+    ///
+    /// If the target has closed the connection.
     pub async fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.drain()?;
         self.stream.write_all(bytes).await
     }
 
-    /// Writes and never reads: what the target says piles up at its end.
+    /// Writes without reading, so that the target's output backs up on its side.
     ///
     /// # Errors
-    /// When the target has closed the connection.
+    ///
+    /// If the target has closed the connection.
     pub async fn write_deaf(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.stream.write_all(bytes).await
     }
@@ -143,18 +146,20 @@ impl Connection {
         }
     }
 
-    /// The next frame of the target: its kind and stream.
+    /// Reads the next frame and returns its type and stream.
     ///
     /// # Errors
-    /// When the target has closed the connection.
+    ///
+    /// If the target has closed the connection.
     pub async fn read_frame(&mut self) -> io::Result<(u8, u32)> {
         self.read_head().await.map(|(kind, _, stream)| (kind, stream))
     }
 
-    /// The next frame of the target: its kind, flags and stream.
+    /// Reads the next frame and returns its type, flags and stream.
     ///
     /// # Errors
-    /// When the target has closed the connection.
+    ///
+    /// If the target has closed the connection.
     pub async fn read_head(&mut self) -> io::Result<(u8, u8, u32)> {
         let mut head = [0; 9];
         self.stream.read_exact(&mut head).await?;

@@ -1,5 +1,5 @@
-//! Floods and slow senders, judged by what somebody honest gets meanwhile and by the
-//! memory of the target ([`crate::attack`]). Each has a target of its own.
+//! Floods and slow senders, judged by the service an honest peer gets meanwhile and by the target's
+//! memory ([`crate::attack`]). Each case has its own target.
 
 pub mod calls;
 pub mod links;

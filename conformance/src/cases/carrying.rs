@@ -1,5 +1,5 @@
-//! What is carried for others (`spec/carrying.md`): ada, ben and cyr are contacts of the
-//! target and hand it envelopes for each other, and for mailboxes of nobody.
+//! Store-and-forward (`spec/carrying.md`). Ada, Ben and Cyr are contacts of the target, and give it
+//! envelopes for each other and for unknown mailboxes.
 
 pub mod giving;
 pub mod taking;

@@ -1,5 +1,5 @@
-//! Requests of strangers on a link (`spec/contacts.md` 3, in its order). All are those of `eve`
-//! and `fay`, so that a run leaves no others open.
+//! Contact requests from strangers on a link (`spec/contacts.md` 3, in that order). All come from
+//! `eve` and `fay`, so that a run leaves no other requests open.
 
 pub mod answering;
 pub mod asking;
@@ -19,7 +19,7 @@ use crate::verdict::{Judged, Verdict, check};
 const FULL_RETRY_S: u32 = 3600;
 const SOON_RETRY_S: u32 = 60;
 
-/// A stranger on a link, and the target's card, which somebody else was shown.
+/// A stranger's link, and the target's card as obtained by a contact.
 struct Visit {
     person: Person,
     link: Box<Link>,
@@ -34,7 +34,7 @@ impl Visit {
         Ok(Self { person, link, card })
     }
 
-    /// A good request for the intro mailbox, written now.
+    /// Returns a valid request for the intro mailbox, dated now.
     fn request(&self, ctx: &mut Ctx) -> Result<Letter, Verdict> {
         let now = ctx.now();
         let own = self.person.card_bytes(1, now);
@@ -46,7 +46,8 @@ impl Visit {
         hand_over(&mut self.link, &bytes).await.map_err(came("no Ack for a request"))
     }
 
-    /// Hands a good one over: it is stored, or comes too soon after one that was (REQ-32).
+    /// Sends a valid request, which must be stored or refused as too soon after a stored one
+    /// (REQ-32).
     async fn good(&mut self, ctx: &mut Ctx) -> Judged {
         let letter = self.request(ctx)?;
         let ack = self.give(&letter).await?;
@@ -82,7 +83,7 @@ fn quota(ack: &v1::Ack, retry_after_s: u32) -> bool {
     refused(ack, RefusalReason::Quota) && ack.retry_after_s == retry_after_s
 }
 
-/// A good request, and on the same link one with a fault.
+/// Sends a valid request, then an invalid one on the same link.
 async fn faulty(
     ctx: &mut Ctx,
     reason: RefusalReason,
@@ -192,7 +193,7 @@ async fn of_contact(ctx: &mut Ctx) -> Judged {
     answering::accept_comes(&mut session.link, &session.person, &id).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("request.contact-mailbox", "REQ-10",

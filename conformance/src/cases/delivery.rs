@@ -1,4 +1,4 @@
-//! Receipts that the target makes, and those that it must not (`spec/delivery.md`, section 2).
+//! Receipts that the target must and must not send (`spec/delivery.md`, section 2).
 
 pub mod chains;
 pub mod shown;
@@ -19,7 +19,7 @@ use crate::stage::{
 };
 use crate::verdict::{Judged, Verdict, check};
 
-/// A letter that is stored and has no receipt, while a text behind it has one.
+/// Checks that a message is stored without a receipt, while a later text gets one.
 async fn unconfirmed(ctx: &mut Ctx, change: impl FnOnce(&mut Letter)) -> Judged {
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
@@ -48,10 +48,10 @@ async fn of_a_stranger(ctx: &mut Ctx) -> Judged {
     let card = expect_card(&mut to_eve, 0).await.map_err(came("no intro card"))?;
     let text_of_eve = text(ctx, &eve, &card)?;
     refused(&mut to_eve, &text_of_eve.parcel, RefusalReason::NotForMe).await?;
-    // Ada brings another one of hers.
+    // Ada forwards another of the stranger's texts.
     let other = text(ctx, &eve, &ours)?;
     refused(&mut link, &other.parcel, RefusalReason::NotForMe).await?;
-    // What is due to Ada shows that the time for it has come, twice.
+    // Two receipts for Ada show that any receipt would have been sent by now.
     for _ in 0..2 {
         let marker = text(ctx, &ada, &ours)?;
         stored(&mut link, &marker.parcel, 0).await?;
@@ -95,7 +95,7 @@ async fn read_receipts(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Ada has lost the key that her receipt is sealed to, and shows another one.
+/// Ada has lost the key that her receipt is sealed to, and presents a new one.
 async fn sealed_once(ctx: &mut Ctx) -> Judged {
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
@@ -117,7 +117,7 @@ async fn sealed_once(ctx: &mut Ctx) -> Judged {
     let key = changed.sealing_key();
     let start = Start { store_id: Some(ctx.fresh.array()), ..Start::default() };
     let judged = with_other_key(ctx, &changed, &start, (&first, lost), &key).await;
-    // Her usual key again, for whatever comes later.
+    // Restore her usual key for later cases.
     arrive(ctx, &ada, &Start::default()).await?;
     judged
 }
@@ -136,7 +136,7 @@ async fn with_other_key(
     answer(&mut link, &last.parcel(), AckResult::Stored).await;
     settle(&mut link).await?;
     let mut all = receipts(&link, ada, key);
-    // To her usual key it may have been sealed again before she showed the other.
+    // It may have been resealed to her usual key before she presented the new one.
     let usual = Person::contact(0);
     all.extend(receipts(&link, &usual, &usual.sealing_key()));
     let again = all
@@ -146,7 +146,7 @@ async fn with_other_key(
     check(!again, || "a receipt is resealed".to_owned())
 }
 
-/// Three times: SIGKILL as soon as the receipt is here.
+/// Sends SIGKILL as soon as the receipt arrives, three times.
 async fn kill_after_receipt(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let ada = Person::contact(0);
@@ -154,7 +154,7 @@ async fn kill_after_receipt(ctx: &mut Ctx) -> Judged {
         let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
         let mut words = None;
         let text = text_changed(ctx, &ada, &card, |letter| words = Some(letter.signed.clone()))?;
-        // The Ack is not waited for: a receipt may come before it.
+        // Do not wait for the Ack: the receipt may arrive first.
         link.send(&text.parcel.frame(0)).await;
         receipt_with(&mut link, &ada, &ada.sealing_key(), &text.message_id).await?;
         link.note("SIGKILL and restart");
@@ -162,7 +162,7 @@ async fn kill_after_receipt(ctx: &mut Ctx) -> Judged {
         started.map_err(|error| Verdict::Fail(format!("cannot restart the target: {error}")))?;
         let mut link = arrive(ctx, &ada, &Start::default()).await?;
         gives(&mut link, &text.parcel, 0, AckResult::Duplicate).await?;
-        // That it knows the envelope does not say that it has the words.
+        // Recognising the envelope does not prove that it stored the message.
         let again = text_changed(ctx, &ada, &card, |letter| {
             letter.signed = words.unwrap_or_else(|| letter.signed.clone());
         })?;
@@ -171,7 +171,7 @@ async fn kill_after_receipt(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("delivery.of-a-receipt", "DLV-08",

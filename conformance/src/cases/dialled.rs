@@ -1,5 +1,5 @@
-//! The target as initiator: it hears a beacon of the suite and dials
-//! (`spec/link.md` sections 3 to 4.3, `spec/discovery.md` section 5.2).
+//! The target as initiator: it receives a beacon from the suite and dials (`spec/link.md` sections
+//! 3 to 4.3, `spec/discovery.md` section 5.2).
 
 use crate::case::{Row, Running};
 use crate::ctx::{Ctx, unserved};
@@ -8,18 +8,18 @@ use crate::peer::{Answered, Deviation, Ended, Link, Plan, answer};
 use crate::people::Person;
 use crate::verdict::{Judged, Verdict, check, verdict};
 
-/// What a target does with a deviation of the responder.
+/// The expected reaction to a deviation by the responder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Expect {
-    /// Closes after message 2, without its `Auth`.
+    /// Closes after message 2, without sending its `Auth`.
     CloseAfterSecond,
-    /// Closes after our first record, without another byte.
+    /// Closes after our first record, without sending another byte.
     CloseAfterAuth,
-    /// Goes on: it is no fault.
+    /// Continues, because the deviation is allowed.
     Accept,
 }
 
-/// One fault of the responder.
+/// A case in which the responder deviates.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
 pub struct ReplyFault {
@@ -36,7 +36,7 @@ impl Row for ReplyFault {
     }
 }
 
-/// Runs one: the twin first, then the fault, then another honest link.
+/// Runs a case: first the valid control, then the deviation, then another honest link.
 pub async fn run(ctx: &mut Ctx, fault: &ReplyFault) -> Verdict {
     verdict(judge(ctx, fault).await)
 }
@@ -75,20 +75,22 @@ async fn judge(ctx: &mut Ctx, fault: &ReplyFault) -> Judged {
     honest(ctx, "afterwards").await
 }
 
-/// A place for the target to dial.
+/// Opens a listener for the target to dial.
 ///
 /// # Errors
-/// `not-tested` where the system has none.
+///
+/// `not-tested` if the system cannot provide one.
 pub async fn host(ctx: &mut Ctx) -> Result<Host, Verdict> {
     Host::open(ctx.target, &mut ctx.fresh, &ctx.log)
         .await
         .map_err(|error| Verdict::NotTested(format!("the suite cannot act as a LAN peer: {error}")))
 }
 
-/// The target's dial to a host, answered.
+/// Makes the target dial a host, and answers.
 ///
 /// # Errors
-/// When it does not dial.
+///
+/// If the target does not dial.
 pub async fn taken(
     ctx: &mut Ctx,
     host: &Host,
@@ -99,10 +101,11 @@ pub async fn taken(
     answered(ctx, host, plan).await
 }
 
-/// The same, answered by somebody who lets the owner of an identity recognise them.
+/// The same, with a recognition tag for the identity `tag_for`.
 ///
 /// # Errors
-/// When it does not dial.
+///
+/// If the target does not dial.
 pub async fn taken_as(
     ctx: &mut Ctx,
     host: &Host,
@@ -123,10 +126,11 @@ async fn answered(ctx: &mut Ctx, host: &Host, plan: Plan<'_>) -> Result<Answered
     Ok(answer(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await)
 }
 
-/// An honest link that the target dials.
+/// Establishes an honest link that the target dials.
 ///
 /// # Errors
-/// How far it came.
+///
+/// A verdict that says how far the handshake got.
 pub async fn up(ctx: &mut Ctx, host: &Host, person: &Person) -> Result<Box<Link>, Verdict> {
     match taken(ctx, host, person, None).await? {
         Answered::Up(link) => Ok(link),
@@ -161,7 +165,7 @@ const fn fault(
 use Deviation as D;
 use Expect::{Accept, CloseAfterAuth, CloseAfterSecond};
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[ReplyFault] = &[
     fault("dialled.length-0", "LNK-15", D::LengthZero, CloseAfterSecond,

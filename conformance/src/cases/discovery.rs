@@ -1,4 +1,4 @@
-//! What the target does with beacons of the suite, and whom it lets in (`spec/discovery.md`).
+//! The target's handling of the suite's beacons, and whom it admits (`spec/discovery.md`).
 
 pub mod beacons;
 
@@ -20,9 +20,9 @@ use crate::stack::frame::{Frame, raw};
 use crate::stack::v1::{Beacon, ByeReason};
 use crate::verdict::{Judged, Verdict, check};
 
-/// A dial on one machine takes far less.
+/// Far longer than a dial on the same host takes.
 const SOON: Duration = Duration::from_millis(300);
-/// In a neighbourhood that has just changed a beacon comes within 6 s (DSC-06).
+/// After a change in the neighbourhood, a beacon follows within 6 s (DSC-06).
 const NEXT_BEACON: Duration = Duration::from_millis(6_500);
 
 fn inconclusive(text: &str) -> Verdict {
@@ -41,7 +41,8 @@ fn ear(ctx: &Ctx) -> Result<Ear, Verdict> {
     Ear::open(own(ctx)?).map_err(lacking)
 }
 
-/// Another host is dialled, so whatever came before its beacon has been judged.
+/// Waits until the target dials another host, which shows that it has processed all earlier
+/// datagrams.
 async fn marker(ctx: &mut Ctx) -> Judged {
     let other = host(ctx).await?;
     ctx.log.add(crate::peer::Direction::Note, "a valid beacon", &[]);
@@ -49,7 +50,7 @@ async fn marker(ctx: &mut Ctx) -> Judged {
     dialled.map(|_| ()).ok_or_else(|| inconclusive("a valid beacon led to no dial"))
 }
 
-/// A datagram that has to be dropped.
+/// Sends a datagram that must be dropped.
 async fn dropped(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> Judged {
     let host = host(ctx).await?;
     let datagram = make(host.beacon());
@@ -62,14 +63,14 @@ async fn is_dropped(ctx: &mut Ctx, host: &Host, datagram: &[u8]) -> Judged {
     if host.dialled(Instant::now() + SOON).await.is_some() {
         return Err(Verdict::Fail("the target dials because of it".to_owned()));
     }
-    // The twin: the same address, and a beacon without the fault.
+    // Control: a valid beacon from the same address.
     let dialled = host.invite(ctx.deadline).await;
     dialled
         .map(|_| ())
         .ok_or_else(|| inconclusive("the same input without the defect led to no dial"))
 }
 
-/// A datagram that has to be heeded.
+/// Sends a datagram that must lead to a dial.
 async fn heeded(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> Judged {
     let host = host(ctx).await?;
     let datagram = make(host.beacon());
@@ -84,11 +85,11 @@ async fn heeded(ctx: &mut Ctx, make: fn(Beacon) -> Vec<u8>) -> Judged {
     check(dialled, || "the target does not dial because of it".to_owned())
 }
 
-/// The fields and one that nobody knows, so many bytes in all.
+/// Encodes a beacon, padded to `length` bytes with an unknown field.
 fn padded(beacon: &Beacon, length: usize) -> Vec<u8> {
     let mut bytes = beacon.encode_to_vec();
     let room = length - bytes.len() - 2;
-    // Up to 127 the length of the field is one byte, from there on two.
+    // The field's length takes one byte up to 127, and two above that.
     let room = if room > 127 { room - 1 } else { room };
     bytes.push(0x7a);
     if room > 127 {
@@ -99,7 +100,7 @@ fn padded(beacon: &Beacon, length: usize) -> Vec<u8> {
     bytes
 }
 
-/// Version, port and instance id as encoded fields that can be put together otherwise.
+/// Encodes version, port and instance id as separate fields, for reassembly.
 fn fields(beacon: &Beacon) -> [Vec<u8>; 3] {
     let only = |beacon: Beacon| beacon.encode_to_vec();
     [
@@ -132,7 +133,7 @@ async fn low_port(ctx: &mut Ctx) -> Judged {
 
 async fn far_source(ctx: &mut Ctx) -> Judged {
     let lo = own(ctx)?;
-    // Nothing is sent there: it says which address the machine has besides.
+    // Nothing is sent there; this only finds the host's other address.
     let far = own_address(SocketAddr::from(([198, 51, 100, 1], 9))).map_err(lacking)?;
     if !lo.is_loopback() || far.is_loopback() {
         return Err(Verdict::NotTested("this host has no second address".to_owned()));
@@ -153,7 +154,7 @@ async fn far_source(ctx: &mut Ctx) -> Judged {
 
 async fn source(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
-    // The same port at another address of the machine; nobody says that one.
+    // Listen on the same port at another local address, which no beacon announces.
     let at = SocketAddrV4::new(own(ctx)?, host.address.port());
     let other = Host::open_at(at, ctx.target, &mut ctx.fresh, &ctx.log).await.map_err(lacking)?;
     let dialled = host.invite(ctx.deadline).await;
@@ -169,7 +170,7 @@ async fn unanswered(ctx: &mut Ctx) -> Judged {
     check(!host.mouth.was_answered(), || "a datagram answers a beacon".to_owned())
 }
 
-/// The next beacon of the target after its neighbourhood has changed.
+/// Changes the target's neighbourhood and returns its next beacon.
 async fn provoked(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let link = ctx.link(&person).await?;
@@ -196,7 +197,7 @@ async fn dialled_once(ctx: &mut Ctx) -> Judged {
 
 async fn dialled_again(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
-    // The dial begins after its beacon, whenever the suite sees it.
+    // The dial cannot start before its beacon, whenever the suite observes it.
     let began = Instant::now();
     let first = host.invite(ctx.deadline).await;
     drop(first.ok_or_else(|| inconclusive("a valid beacon led to no dial"))?);
@@ -226,7 +227,7 @@ async fn in_progress(ctx: &mut Ctx) -> Judged {
     if held.iter().flatten().count() == 0 {
         return Err(inconclusive("no beacon led to a dial"));
     }
-    // With those ended others begin, so it was their number that held them back.
+    // Once those end, further dials start, so it was the limit that held them back.
     let waiting = held.iter().position(Option::is_none);
     held.clear();
     match waiting {
@@ -238,8 +239,8 @@ async fn in_progress(ctx: &mut Ctx) -> Judged {
     }
 }
 
-/// Whether the target has closed a connection: on a busy machine the 5 s after which it does
-/// (LNK-45) may be over.
+/// Returns true if the target has closed a connection. On a busy host, its 5 s timeout (LNK-45) may
+/// have passed.
 fn has_ended(stream: &TcpStream) -> bool {
     let mut bytes = [0; 1024];
     loop {
@@ -269,7 +270,8 @@ async fn one_source(ctx: &mut Ctx) -> Judged {
     }
     let mut dials = 0;
     let too_many = |dials| format!("{dials} of {MANY} datagrams led to a dial");
-    // Before the marker, too: with all its dials in progress the target makes none because of it.
+    // Also collect before the marker, because a target with all dial slots in use would not dial
+    // the marker.
     for last in [false, true] {
         if last {
             marker(ctx).await?;
@@ -289,7 +291,7 @@ async fn hidden(ctx: &mut Ctx) -> Judged {
     let hidden = host(ctx).await?;
     for _ in 0..4 {
         hidden.say(&hidden.beacon().encode_to_vec(), "a beacon");
-        // As long as the three quick ones take together.
+        // Wait as long as the three initial beacons take.
         if hidden.dialled(Instant::now() + SOON).await.is_some() {
             return Err(Verdict::Fail(
                 "with visibility nobody the target dials a beacon".to_owned(),
@@ -298,7 +300,7 @@ async fn hidden(ctx: &mut Ctx) -> Judged {
     }
     let heard = ear.of_port(ctx.target.port());
     check(heard.is_empty(), || "with visibility nobody the target sends beacons".to_owned())?;
-    // The same is heard and heeded by one that does not hide.
+    // Control: a visible target does send beacons and dial.
     let _other = ctx.own_target(&json!({})).await?;
     provoked(ctx, &ear).await?;
     marker(ctx).await
@@ -318,7 +320,7 @@ async fn turned_away(ctx: &mut Ctx, visibility: &str) -> Judged {
                 return Err(Verdict::Fail(format!("{} is admitted", person.name)));
             }
             (Reached::Second(Ended::Closed, 0), false) => {}
-            // Who answers nobody need not know who it is.
+            // A target that answers no one need not wait to learn the peer's identity.
             (Reached::First(Ended::Closed, 0), false) if visibility == "nobody" => {}
             (Reached::First(ended, _) | Reached::Second(ended, _), _) => {
                 return Err(unserved(&format!("{}: {ended}", person.name), &ended));
@@ -332,7 +334,7 @@ async fn linked_already(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = up(ctx, &host, &person).await?;
-    // Our Auth comes last, so only its answer shows that the target has the link.
+    // Our Auth is the last message, so only a reply shows that the target has the link.
     link.ping().await.map_err(|ended| unserved("the new link", &ended))?;
     let other = super::dialled::host(ctx).await?;
     let same = Beacon { instance_id: host.instance_id.to_vec(), ..other.beacon() };
@@ -389,7 +391,7 @@ async fn after_fault(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// A number above 2^16 whose low 16 bits are the port.
+/// Returns a beacon whose port is above 2^16, with the real port in the low 16 bits.
 fn too_large(beacon: Beacon) -> Vec<u8> {
     Beacon { port: beacon.port + 0x1_0000, ..beacon }.encode_to_vec()
 }
@@ -400,7 +402,7 @@ fn instance(beacon: Beacon, length: usize) -> Vec<u8> {
     Beacon { instance_id, ..beacon }.encode_to_vec()
 }
 
-/// The port as 32 bits of fixed length.
+/// Returns a beacon with the port encoded as fixed32.
 fn fixed_port(beacon: Beacon) -> Vec<u8> {
     let [version, _, instance] = fields(&beacon);
     [version, vec![0x15], beacon.port.to_le_bytes().to_vec(), instance].concat()
@@ -417,7 +419,7 @@ fn reversed(beacon: Beacon) -> Vec<u8> {
     [instance, port, version].concat()
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("discovery.too-long", "DSC-02",

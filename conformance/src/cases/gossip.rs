@@ -1,5 +1,5 @@
-//! What an honest peer sees on a link (`spec/link.md`, `spec/gossip.md`,
-//! `spec/delivery.md`), and what survives a kill.
+//! Behaviour that an honest peer sees on a link (`spec/link.md`, `spec/gossip.md`,
+//! `spec/delivery.md`), and durability across a kill.
 
 pub mod clocks;
 pub mod kept;
@@ -27,7 +27,7 @@ pub(super) fn came(what: &str) -> impl Fn(Ended) -> Verdict {
     move |ended| unserved(&format!("{what}: {ended}"), &ended)
 }
 
-/// An honest link comes up and answers a ping: what is tried first and last of all.
+/// Sanity check, run before and after all cases: an honest link comes up and answers a ping.
 pub async fn sanity(ctx: &mut Ctx) -> Verdict {
     let person = Person::stranger(&mut ctx.fresh);
     let judged = match ctx.link(&person).await {
@@ -81,7 +81,7 @@ async fn stranger_card(ctx: &mut Ctx) -> Judged {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
     introduce(&mut link, &person, 1, ctx.now()).await;
-    // The contact card may come in place of it.
+    // The contact card may arrive instead.
     let intro = expect_card(&mut link, 0).await;
     link.ping().await.map_err(came("no pong"))?;
     let contact = link.passed_over.iter().any(|frame| match frame {
@@ -104,7 +104,7 @@ async fn stranger_proofs(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// A stranger's letter of any body to a mailbox of the target.
+/// Sends a stranger's message to the target's mailbox of this kind.
 async fn from_stranger(ctx: &mut Ctx, kind: u8) -> Result<String, Verdict> {
     let session = Session::open(ctx, Person::contact(1)).await?;
     let person = Person::stranger(&mut ctx.fresh);
@@ -134,7 +134,7 @@ async fn stranger_contact_mailbox(ctx: &mut Ctx) -> Judged {
 async fn duplicate(ctx: &mut Ctx) -> Judged {
     let mut session = Session::open(ctx, Person::contact(2)).await?;
     let text = session.letter(ctx.now(), &mut ctx.fresh)?;
-    // Of a receipt no message is kept that would be known again: the envelope has to be.
+    // A receipt is not stored as a message, so it must be deduplicated by its envelope.
     let mut receipt = session.letter(ctx.now(), &mut ctx.fresh)?;
     let entry = ReceiptEntry { message_id: [7; 32], signed_hash: [7; 32], kind: 1 };
     receipt.invisible(kind::RECEIPT, body::receipt(&[entry]));
@@ -165,7 +165,7 @@ async fn sealed_again(ctx: &mut Ctx) -> Judged {
     expect_result(&mut session, &second, AckResult::Duplicate).await
 }
 
-/// Sends a text and gives the target's next message that the suite can open.
+/// Sends a text and returns the target's next message that the suite can open.
 pub(super) async fn receipt_for(
     ctx: &mut Ctx,
     number: usize,
@@ -248,7 +248,7 @@ async fn critical_unconfirmed(ctx: &mut Ctx) -> Judged {
     let unconfirmed = letter.signed.message_id();
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     session.hand_over(&bytes).await.map_err(came("no Ack"))?;
-    // A text behind it, whose receipt shows that the time for one has come.
+    // A later text, whose receipt shows that the first would have had one by now.
     let marker = session.letter(ctx.now(), &mut ctx.fresh)?;
     let bytes = marker.seal(|_| {}).map_err(|r| Verdict::Fail(r.to_string()))?;
     expect_result(&mut session, &bytes, AckResult::Stored).await?;
@@ -278,7 +278,7 @@ async fn unknown_confirmed(ctx: &mut Ctx) -> Judged {
     confirmed(&mut link, &person, &later).await.map(drop)
 }
 
-/// A card in a message of Ada's that somebody else has signed.
+/// A message from Ada contains a card with an invalid signature.
 async fn broken_card_inside(ctx: &mut Ctx) -> Judged {
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
@@ -289,14 +289,14 @@ async fn broken_card_inside(ctx: &mut Ctx) -> Judged {
     confirmed(&mut link, &ada, &sealed).await.map(drop)
 }
 
-/// Ben proves his mailboxes and does not pull: his receipt has to wait, on his only link.
+/// Ben proves his mailboxes but does not pull, so his receipt must be held back on his only link.
 async fn before_pull(ctx: &mut Ctx) -> Judged {
     let (ada, ben) = (Person::contact(0), Person::contact(1));
     let start = Start { pull: false, ..Start::default() };
     let (mut link, card) = meet(ctx, &ben, &start).await?;
     let first = text(ctx, &ben, &card)?;
     stored(&mut link, &first.parcel, 0).await?;
-    // Ada's, for a later text, shows that the time for one has come.
+    // Ada's receipt for a later text shows that his would have been sent by now.
     let (mut to_ada, card) = meet(ctx, &ada, &Start::default()).await?;
     let marker = text(ctx, &ada, &card)?;
     stored(&mut to_ada, &marker.parcel, 0).await?;
@@ -309,8 +309,8 @@ async fn before_pull(ctx: &mut Ctx) -> Judged {
 }
 
 async fn reflection(ctx: &mut Ctx) -> Judged {
-    // Our own Auth, sent back as if it were the responder's, is no Auth of an initiator:
-    // the fault `link.auth-other-role`; here the whole first message comes back as message 2.
+    // Reflecting an Auth across roles is covered by `link.auth-other-role`. This case checks that
+    // the target does not echo our identity.
     let person = Person::stranger(&mut ctx.fresh);
     let link = ctx.link(&person).await?;
     let auth = link.auth.as_ref().expect("it is up");
@@ -334,7 +334,7 @@ async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("link.share-fresh", "LNK-05",

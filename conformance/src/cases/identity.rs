@@ -1,6 +1,6 @@
-//! Faults in cards that a stranger shows on a link (`spec/identity.md` 6.2, in its order;
-//! `spec/README.md` for what all layouts have in common). Whoever reads one ends the link
-//! with `Bye{PROTOCOL}` (GSP-11); the twin is the same card without the fault.
+//! Invalid cards that a stranger presents on a link (`spec/identity.md` 6.2, in that order;
+//! `spec/README.md` for the rules common to all layouts). The receiver ends the link with
+//! `Bye{PROTOCOL}` (GSP-11). The control is the same card without the defect.
 
 pub mod cards;
 
@@ -15,7 +15,7 @@ use crate::stack::proofs::sign_owner;
 use crate::stack::relay::{Authority, RelayEntry};
 use crate::stack::v1;
 
-/// The card of a kind as its owner signs it, after a change of its fields.
+/// Returns a card frame of the given kind, with its fields changed before signing.
 fn drawn(desk: &Desk<'_>, kind: u8, change: fn(&mut Card, &Person)) -> Vec<u8> {
     let mut card = desk.person.card(kind, desk.now);
     if desk.make == Make::Bad {
@@ -24,7 +24,7 @@ fn drawn(desk: &Desk<'_>, kind: u8, change: fn(&mut Card, &Person)) -> Vec<u8> {
     shown(card.signed(&desk.person.identity_seed))
 }
 
-/// The same, after a change of the bytes that are signed.
+/// The same, with the encoded bytes changed before signing.
 fn written(desk: &Desk<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
     let mut bytes = desk.person.card(0, desk.now).unsigned();
     if desk.make == Make::Bad {
@@ -34,7 +34,7 @@ fn written(desk: &Desk<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
     shown([bytes.as_slice(), &signature].concat())
 }
 
-/// A card whose contact part names one relay; the twin's is a good one.
+/// Returns a card whose contact part lists one relay, which is valid in the control.
 fn with_relay(desk: &Desk<'_>, change: fn(&mut RelayEntry)) -> Vec<u8> {
     let mut card = desk.person.card(1, desk.now);
     let mut relay = RelayEntry {
@@ -63,7 +63,7 @@ fn mailbox(person: &Person, kind: u8, seed: &[u8; 32]) -> MailboxEntry {
     }
 }
 
-/// The intro mailbox is this key, for which no secret is known and any signature holds.
+/// Sets the intro mailbox to a key that has no known secret and for which any signature verifies.
 fn neutral_mailbox(card: &mut Card, person: &Person, key: [u8; 32]) {
     card.mailboxes[0].mailbox = key;
     card.mailboxes[0].ownership_signature = signature_of_neutral(&person.intro_seed);
@@ -94,7 +94,7 @@ const fn fine(
     FrameFault { end: End::Goes, ..fault(id, req, about, make) }
 }
 
-/// All of them. "Refused" is `Bye{PROTOCOL}`.
+/// The cases of this module. "Refused" means `Bye{PROTOCOL}`.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[FrameFault] = &[
     fault("card.short", "CNV-04", "A card that is truncated inside its name. Refused.",
@@ -102,7 +102,7 @@ pub const FAULTS: &[FrameFault] = &[
     fault("card.last-zero", "CNV-04", "A card whose last byte is 0, without that byte. Refused.",
         |d| {
             let card = |seq| d.person.card_bytes(0, seq);
-            // One signature in 16 ends like this.
+            // One signature in 16 ends in a zero byte.
             let mut card = (d.now..).map(card).find(|c| c.ends_with(&[0])).unwrap_or_default();
             if d.make == Make::Bad { card.pop(); }
             shown(card)

@@ -1,5 +1,5 @@
-//! Faults in envelopes and sealed messages, handed over by an accepted contact
-//! (`spec/envelope.md` 4, `spec/seal.md` 5, `spec/gossip.md` 6).
+//! Invalid envelopes and sealed messages, sent by an accepted contact (`spec/envelope.md` 4,
+//! `spec/seal.md` 5, `spec/gossip.md` 6).
 
 use crate::case::{Row, Running};
 use crate::ctx::{Ctx, unserved};
@@ -13,21 +13,21 @@ use crate::stack::seal::sign_message;
 use crate::stack::v1::{self, AckResult, RefusalReason};
 use crate::verdict::Verdict;
 
-/// What an `Ack` says.
+/// The result in an `Ack`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
-    /// It is durable.
+    /// Durably stored.
     Stored,
     /// Refused with this reason.
     Refused(RefusalReason),
 }
 
-/// Where a letter is made wrong.
+/// The stage at which a message is corrupted.
 #[derive(Debug, Clone, Copy)]
 pub enum Change {
     /// Before it is signed and sealed.
     Draft(fn(&mut Letter, &mut Rng)),
-    /// The plaintext of the seal; the letter's signer is given.
+    /// The seal's plaintext. The function also gets the message, for its signer.
     Plain(fn(&mut Vec<u8>, &Letter)),
     /// The envelope's fields after sealing.
     Sealed(fn(&mut Envelope)),
@@ -35,7 +35,7 @@ pub enum Change {
     Bytes(fn(&mut Vec<u8>)),
 }
 
-/// One fault.
+/// A case with one invalid message.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
 pub struct LetterFault {
@@ -52,7 +52,8 @@ impl Row for LetterFault {
     }
 }
 
-/// Runs one: the twin first, on the same link the fault, then another session with a good letter.
+/// Runs a case: the valid control, then the invalid message on the same link, then a valid message
+/// in a new session.
 pub async fn run(ctx: &mut Ctx, fault: &LetterFault) -> Verdict {
     match judge(ctx, fault).await {
         Ok(()) => Verdict::Pass,
@@ -61,7 +62,7 @@ pub async fn run(ctx: &mut Ctx, fault: &LetterFault) -> Verdict {
 }
 
 async fn judge(ctx: &mut Ctx, fault: &LetterFault) -> Result<(), Verdict> {
-    // Ada or Ben, so that Cyr is somebody else.
+    // Ada or Ben, so that Cyr is available as a third party.
     let number = ctx.choose.below(2) as usize;
     let mut session = Session::open(ctx, Person::contact(number)).await?;
     good(ctx, &mut session, "the valid control").await?;
@@ -80,10 +81,11 @@ async fn judge(ctx: &mut Ctx, fault: &LetterFault) -> Result<(), Verdict> {
     good(ctx, &mut again, "afterwards a valid message").await
 }
 
-/// Hands a good letter over, which is stored.
+/// Sends a valid message and expects it to be stored.
 ///
 /// # Errors
-/// A verdict when it is not.
+///
+/// A verdict if it is not.
 pub async fn good(ctx: &mut Ctx, session: &mut Session, what: &str) -> Result<(), Verdict> {
     let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
     let bytes = letter.seal(|_| {}).map_err(|r| Verdict::Fail(format!("the target's key: {r}")))?;
@@ -118,7 +120,7 @@ fn wrong_bytes(mut letter: Letter, change: Change, rng: &mut Rng) -> Result<Vec<
     Ok(bytes)
 }
 
-/// What an `Ack` says, where it is one of the known answers.
+/// Returns an `Ack`'s result, if it is a known one.
 #[must_use]
 pub fn said(ack: &v1::Ack) -> Option<Answer> {
     match AckResult::try_from(ack.result).ok()? {
@@ -128,13 +130,13 @@ pub fn said(ack: &v1::Ack) -> Option<Answer> {
     }
 }
 
-/// Replaces the signed bytes in a plaintext whose signature stays good for them.
+/// Replaces the signed bytes in a plaintext, with a valid signature over them.
 fn resign(plain: &mut Vec<u8>, letter: &Letter, signed: &[u8]) {
     let signature = sign_message(&letter.signer_seed, signed);
     *plain = crate::stack::seal::plaintext(&letter.purge_key, signed, &signature);
 }
 
-/// Replaces the signature by another that this makes of the seed and the signed bytes.
+/// Replaces the signature with one that `make` computes from the seed and the signed bytes.
 fn resigned(plain: &mut [u8], letter: &Letter, make: fn(&[u8; 32], &[&[u8]]) -> [u8; 64]) {
     let at = signature_at(plain);
     let signature = make(&letter.signer_seed, &[&letter.signed.bytes()]);
@@ -161,7 +163,7 @@ const MALFORMED: Answer = Answer::Refused(RefusalReason::Malformed);
 const UNKNOWN_KEY: Answer = Answer::Refused(RefusalReason::UnknownKey);
 const NOT_FOR_ME: Answer = Answer::Refused(RefusalReason::NotForMe);
 
-/// All of them. MALFORMED and so on are reasons of `REFUSED`.
+/// The cases of this module. MALFORMED and the like are reasons for `REFUSED`.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[LetterFault] = &[
     fault("envelope.trailing", "ENV-01", MALFORMED,

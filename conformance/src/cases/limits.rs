@@ -1,4 +1,4 @@
-//! What strangers may use up once they are authenticated (`spec/limits.md`, section 2).
+//! Resource limits for authenticated strangers (`spec/limits.md`, section 2).
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ use crate::stage::{
 };
 use crate::verdict::{Judged, Verdict, check};
 
-/// A stranger on a link, and the target's intro card.
+/// Returns a stranger, their link, and the target's intro card.
 async fn stranger(ctx: &mut Ctx) -> Result<(Person, Box<Link>, Card), Verdict> {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&eve).await?;
@@ -27,7 +27,7 @@ async fn stranger(ctx: &mut Ctx) -> Result<(Person, Box<Link>, Card), Verdict> {
     Ok((eve, link, card))
 }
 
-/// The link ends with this.
+/// Expects the link to end with `Bye{PROTOCOL}`.
 async fn says_bye(link: &mut Link, what: &str) -> Judged {
     let ended = link.to_end().await;
     let protocol = ByeReason::Protocol as i32;
@@ -58,12 +58,12 @@ async fn mailboxes(ctx: &mut Ctx) -> Judged {
     ctx.still_serves().await
 }
 
-/// Which of these cards the target took shows in its next `Hello`.
+/// The target's next `Hello` shows which of these cards it accepted.
 async fn cards(ctx: &mut Ctx) -> Judged {
     const CARDS: u64 = 12;
     let ada = Person::contact(0);
     let first = ctx.now();
-    // Signed before, so that all of them come at once.
+    // Sign them in advance, so that they all arrive at once.
     let mut stream = Vec::new();
     for at in 1..=CARDS {
         stream.extend(Frame::Card(v1::Card { card: ada.card_bytes(1, first + at) }).bytes());
@@ -83,12 +83,12 @@ async fn cards(ctx: &mut Ctx) -> Judged {
         })
         .await
         .map_err(came("no Hello"))?;
-    // Two, and two more if a second has begun meanwhile; the first of them on the link before.
+    // Two, plus two more if a new second has started; the first of them came on the previous link.
     let taken = hello.your_card_seq.checked_sub(first);
     check(taken.is_some_and(|taken| taken < 5), || {
         format!("of a burst of {CARDS} cards the target accepted the last or a late one: {taken:?}")
     })?;
-    // What comes later is made later.
+    // Wait, so that the cards of later cases are newer.
     while ctx.now() <= first + CARDS {
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
@@ -108,7 +108,7 @@ async fn junk_of_contact(ctx: &mut Ctx) -> Judged {
     arrive(ctx, &ada, &Start::default()).await.map(drop)
 }
 
-/// Eight are answered as malformed, the ninth by the end of the link.
+/// Expects eight to be refused as malformed, and the ninth to end the link.
 async fn nine(link: &mut Link, mut make: impl FnMut(u8) -> Parcel) -> Judged {
     for at in 0..8 {
         let parcel = make(at);
@@ -123,7 +123,7 @@ async fn nine(link: &mut Link, mut make: impl FnMut(u8) -> Parcel) -> Judged {
     check(!acked, || "the ninth has an Ack".to_owned())
 }
 
-/// Well-formed, with the right mailbox and key_id, and nobody can open it.
+/// Returns a well-formed envelope with the right mailbox and key_id that cannot be opened.
 fn unopenable(ctx: &mut Ctx, card: &Card) -> Parcel {
     let now = ctx.now();
     let key = card.sealing_at(now).map(|key| key_id(&key.public)).unwrap_or_default();
@@ -137,7 +137,7 @@ fn unopenable(ctx: &mut Ctx, card: &Card) -> Parcel {
 async fn unopened_of_stranger(ctx: &mut Ctx) -> Judged {
     let (_, mut link, card) = stranger(ctx).await?;
     let parcels: Vec<Parcel> = (0..9).map(|_| unopenable(ctx, &card)).collect();
-    // Eight openings a second are within LIM-09, the ninth has to wait for its own.
+    // Eight decryptions per second are within LIM-09; the ninth must wait for its turn.
     for parcel in &parcels[..8] {
         refused(&mut link, parcel, RefusalReason::Malformed).await?;
     }
@@ -169,12 +169,12 @@ async fn unopened_of_contact(ctx: &mut Ctx) -> Judged {
     crate::stage::stored(&mut link, &good.parcel, 0).await
 }
 
-/// So many texts of a stranger, each of which costs an opening, in one go.
+/// Returns `count` texts from a stranger, each of which costs the target a decryption.
 fn texts(ctx: &mut Ctx, eve: &Person, card: &Card, count: usize) -> Result<Vec<Parcel>, Verdict> {
     (0..count).map(|_| text(ctx, eve, card).map(|text| text.parcel)).collect()
 }
 
-/// How many of these were opened: those are NOT_FOR_ME, the others BUSY.
+/// Returns how many were decrypted: those get NOT_FOR_ME, the others BUSY.
 async fn opened(link: &mut Link, parcels: &[Parcel]) -> Result<usize, Verdict> {
     let mut count = 0;
     for parcel in parcels {
@@ -200,7 +200,7 @@ async fn openings_of_one(ctx: &mut Ctx) -> Judged {
     let count = opened(&mut link, &parcels).await?;
     let most = 8 * (2 + begun.elapsed().as_secs() as usize);
     check((1..=most).contains(&count), || format!("{count} of 40 were opened at once"))?;
-    // One that was told to come again is opened then.
+    // An envelope that was refused as busy is decrypted on retry.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     let ack = give(&mut link, &parcels[39], 0).await?;
     check(ack.reason == RefusalReason::NotForMe as i32, || {
@@ -234,14 +234,14 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     check((1..=most).contains(&count), || {
         format!("{count} of {} were opened within {took:?}", 8 * STRANGERS)
     })?;
-    // A contact's is opened all the same.
+    // A contact's envelope is still decrypted.
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     let good = text(ctx, &ada, &card)?;
     crate::stage::stored(&mut link, &good.parcel, 0).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("limits.mailboxes-17", "LIM-06",

@@ -1,4 +1,4 @@
-//! Faults while a link comes up (`spec/link.md` sections 4.1 to 4.3).
+//! Deviations during the link handshake (`spec/link.md` sections 4.1 to 4.3).
 
 use crate::case::{Row, Running};
 use crate::ctx::{Ctx, unserved};
@@ -6,20 +6,20 @@ use crate::peer::{Deviation, Ended, Reached};
 use crate::people::Person;
 use crate::verdict::Verdict;
 
-/// What a target does with a deviation.
+/// The expected reaction to a deviation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Expect {
-    /// Closes without having sent a byte.
+    /// Closes without sending a byte.
     CloseUnanswered,
-    /// Closes after message 2, without another byte.
+    /// Closes after message 2, without sending another byte.
     CloseAfterSecond,
-    /// Closes after message 2 or without it.
+    /// Closes, with or without sending message 2.
     Close,
-    /// Goes on: it is no fault.
+    /// Continues, because the deviation is allowed.
     Accept,
 }
 
-/// One fault of the initiator.
+/// A case in which the initiator deviates.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
 pub struct HandshakeFault {
@@ -36,7 +36,7 @@ impl Row for HandshakeFault {
     }
 }
 
-/// Runs one: the twin first, then the fault, then a fresh connection.
+/// Runs a case: first the valid control, then the deviation, then a fresh connection.
 pub async fn run(ctx: &mut Ctx, fault: &HandshakeFault) -> Verdict {
     match judge(ctx, fault).await {
         Ok(()) => Verdict::Pass,
@@ -93,7 +93,7 @@ const fn fault(
 use Deviation as D;
 use Expect::{Accept, Close, CloseAfterSecond, CloseUnanswered};
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[HandshakeFault] = &[
     fault("link.length-0", "LNK-15", D::LengthZero, CloseUnanswered,

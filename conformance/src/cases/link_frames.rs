@@ -1,5 +1,5 @@
-//! Faults on a link that is up: records and frames (`spec/link.md` 4.2 and 4.4,
-//! `spec/gossip.md` 3 and 4).
+//! Invalid records and frames on an established link (`spec/link.md` 4.2 and 4.4, `spec/gossip.md`
+//! 3 and 4).
 
 use prost::Message;
 
@@ -15,25 +15,25 @@ use crate::stack::proofs::sign_mailbox;
 use crate::stack::v1::{self, ByeReason, FrameType};
 use crate::verdict::Verdict;
 
-/// Whether a fault or its twin is made.
+/// Selects the invalid input or its valid control.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Make {
-    /// The same without the fault.
+    /// The valid control.
     Good,
-    /// With it.
+    /// The invalid input.
     Bad,
 }
 
-/// What the maker of a frame knows.
+/// Context for building a frame.
 #[derive(Debug)]
 pub struct Desk<'a> {
-    /// Who sends.
+    /// The sender.
     pub person: &'a Person,
-    /// Of this link.
+    /// The link's handshake hash.
     pub handshake_hash: [u8; 64],
-    /// The wall clock.
+    /// The wall-clock time.
     pub now: u64,
-    /// Fault or twin.
+    /// The variant to build.
     pub make: Make,
 }
 
@@ -42,35 +42,35 @@ impl Desk<'_> {
         self.make == Make::Bad
     }
 
-    /// One of two values.
+    /// Returns the value for the current variant.
     fn pick<T>(&self, good: T, bad: T) -> T {
         if self.bad() { bad } else { good }
     }
 }
 
-/// How a target ends the link.
+/// The way the target must end the link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
     /// It closes.
     Close,
-    /// It closes, and should have said `Bye{PROTOCOL}` (LNK-43).
+    /// It closes, and should first send `Bye{PROTOCOL}` (LNK-43).
     ByeShould,
-    /// It says `Bye{PROTOCOL}` and closes.
+    /// It sends `Bye{PROTOCOL}` and closes.
     ByeMust,
-    /// Not at all: it is no fault.
+    /// It keeps the link, because the input is allowed.
     Goes,
 }
 
-/// What is sent.
+/// The input to send.
 #[derive(Debug, Clone, Copy)]
 pub enum Wrong {
-    /// A plaintext, in as many records as it takes.
+    /// A plaintext, split into as many records as needed.
     Plain(fn(&Desk<'_>) -> Vec<u8>),
-    /// Records as they travel, made of pings.
+    /// Raw records, built from pings.
     Records(fn(&mut Link) -> Vec<u8>),
 }
 
-/// One fault.
+/// A case with one invalid frame or record.
 #[derive(Debug)]
 #[allow(missing_docs)] // as in Case
 pub struct FrameFault {
@@ -87,7 +87,7 @@ impl Row for FrameFault {
     }
 }
 
-/// Runs one: the twin first, then the fault, then a fresh connection.
+/// Runs a case: first the valid control, then the invalid input, then a fresh connection.
 pub async fn run(ctx: &mut Ctx, fault: &FrameFault) -> Verdict {
     match judge(ctx, fault).await {
         Ok(verdict) | Err(verdict) => verdict,
@@ -167,8 +167,8 @@ async fn send(ctx: &mut Ctx, fault: &FrameFault, make: Make) -> Result<Seen, Ver
         return Ok(link.probe_end().await);
     }
     if matches!(fault.end, End::ByeMust | End::Goes) {
-        // A Pong may come from elsewhere. What judges frames like these answers this one, so it
-        // has judged them.
+        // A Pong may come from another layer. This junk envelope is answered by the layer that
+        // validates such frames, so its Ack shows that they were processed.
         let answered = hand_over(&mut link, &[9]).await;
         link.note(if answered.is_ok() { "judged" } else { "no Ack for junk" });
     }
@@ -202,7 +202,8 @@ fn greeting(desk: &Desk<'_>, change: fn(&mut v1::Hello)) -> Vec<u8> {
     Frame::Hello(frame).bytes()
 }
 
-/// The same `Hello`; the fault that is none has the fields in reverse, and one twice.
+/// Encodes a `Hello`. The "bad" variant, which is still valid, has its fields reversed and one
+/// repeated.
 fn reversed_hello(desk: &Desk<'_>) -> Vec<u8> {
     let whole = hello(desk.person, desk.now);
     if !desk.bad() {
@@ -227,7 +228,7 @@ fn card(desk: &Desk<'_>, change: fn(&mut Vec<u8>)) -> Vec<u8> {
 }
 
 fn ack(desk: &Desk<'_>, change: fn(&mut v1::Ack)) -> Vec<u8> {
-    // Of an envelope that nobody handed over: ignored (GSP-15).
+    // An Ack for an envelope that was never sent is ignored (GSP-15).
     let mut frame = v1::Ack {
         id: vec![7; 32],
         result: v1::AckResult::Stored as i32,
@@ -241,7 +242,7 @@ fn ack(desk: &Desk<'_>, change: fn(&mut v1::Ack)) -> Vec<u8> {
     Frame::Ack(frame).bytes()
 }
 
-/// `Have`, `Want` or `Purge`, whose messages have one shape; a stranger's are ignored.
+/// Builds a `Have`, `Want` or `Purge`, which share one shape. A stranger's are ignored.
 fn ids(desk: &Desk<'_>, kind: FrameType, change: fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut ids = vec![vec![7; 32]; 256];
     if desk.bad() {
@@ -251,7 +252,7 @@ fn ids(desk: &Desk<'_>, kind: FrameType, change: fn(&mut Vec<Vec<u8>>)) -> Vec<u
 }
 
 fn msg(desk: &Desk<'_>, change: fn(&mut v1::Msg)) -> Vec<u8> {
-    // One malformed envelope is answered, not punished (GSP-23).
+    // A single malformed envelope is refused without ending the link (GSP-23).
     let mut frame = v1::Msg { ttl: 255, stamp: vec![0; 64], envelope: vec![9] };
     if desk.bad() {
         change(&mut frame);
@@ -280,7 +281,7 @@ const fn records(
 
 use End::{ByeMust, ByeShould, Goes};
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const FAULTS: &[FrameFault] = &[
     records("record.flipped", "LNK-26", "One bit of a record is flipped. The link ends.",

@@ -1,5 +1,5 @@
-//! What a target sends on links, how it ends them, and how many it has
-//! (`spec/link.md` sections 3 and 4.4 to 4.5, `spec/limits.md` sections 1 and 2).
+//! What the target sends on links, how it ends them, and its link limits (`spec/link.md` sections 3
+//! and 4.4 to 4.5, `spec/limits.md` sections 1 and 2).
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
@@ -41,7 +41,7 @@ async fn own_versions(ctx: &mut Ctx) -> Judged {
     if !versions.contains(&2) {
         return Ok(());
     }
-    // With nothing but 2 in common, who speaks it waits for our Auth.
+    // With only version 2 in common, a target that speaks it waits for our Auth.
     let person = Person::stranger(&mut ctx.fresh);
     let mut plan = ctx.plan(&person);
     plan.deviation = Some(Deviation::VersionsNotCommon);
@@ -57,14 +57,14 @@ async fn highest_version(ctx: &mut Ctx) -> Judged {
     let mut plan = ctx.plan(&person);
     plan.deviation = Some(Deviation::VersionsLater);
     match ctx.dial(&plan).await? {
-        // That it names 1 was checked with its signature.
+        // The signature check has already confirmed version 1.
         Reached::Up(mut link) => link.ping().await.map_err(came("no pong")),
         Reached::First(ended, _) | Reached::Second(ended, _) => Err(came("no link")(ended)),
     }
 }
 
 async fn first_record(ctx: &mut Ctx) -> Judged {
-    // A first record that is anything else ends the suite's handshake.
+    // Any other first record would have failed the suite's handshake.
     let mut link = stranger(ctx).await?;
     check(link.auth.is_some(), || "no Auth".to_owned())?;
     link.ping().await.map_err(came("no pong"))
@@ -77,7 +77,7 @@ async fn first_record_dialled(ctx: &mut Ctx) -> Judged {
     link.ping().await.map_err(came("no pong"))
 }
 
-/// A contact's link on which the target says all that it says first.
+/// Opens a contact's link and waits for all of the target's initial frames.
 async fn introduced(ctx: &mut Ctx) -> Result<Session, Verdict> {
     let mut session = Session::open(ctx, Person::contact(0)).await?;
     session.link.ping().await.map_err(came("no pong"))?;
@@ -85,7 +85,7 @@ async fn introduced(ctx: &mut Ctx) -> Result<Session, Verdict> {
 }
 
 async fn records(ctx: &mut Ctx) -> Judged {
-    // Records without plaintext, and frames whose length is wrong, end the suite's reading.
+    // The suite's reader fails on empty records and on frames with a wrong length.
     let session = introduced(ctx).await?;
     let frames = session.link.passed_over.len();
     check(frames > 0, || "the target sends nothing on a contact's link".to_owned())
@@ -97,7 +97,7 @@ async fn short_records(ctx: &mut Ctx) -> Judged {
     check(longest <= 16_384, || format!("{longest} bytes of plaintext in one record"))
 }
 
-/// A link that ends because of a frame; what came at its end.
+/// Sends a frame that ends the link, and returns the link with its final frames.
 async fn ended_by(ctx: &mut Ctx, plain: &[u8]) -> Result<Box<Link>, Verdict> {
     let mut link = stranger(ctx).await?;
     link.ping().await.map_err(came("no pong"))?;
@@ -114,7 +114,7 @@ fn is_bye(frame: &Frame) -> bool {
 }
 
 async fn last_word(ctx: &mut Ctx) -> Judged {
-    // A ping before the fault and pings behind it: their answers would be frames after Bye.
+    // Ping before and after the violation; replies to the later pings would be frames after Bye.
     let ping = Frame::Ping(v1::Ping { nonce: 7 }).bytes();
     let plain = [ping.clone(), raw(0x8fff, b"later"), ping.repeat(20)].concat();
     let link = ended_by(ctx, &plain).await?;
@@ -183,7 +183,7 @@ async fn nonces(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Frames of each class, cut into two records at every byte of their first 24 and last 8.
+/// Splits frames of each class into two records, at each of their first 24 and last 8 bytes.
 async fn cut_frames(ctx: &mut Ctx) -> Judged {
     let person = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&person).await?;
@@ -197,7 +197,7 @@ async fn cut_frames(ctx: &mut Ctx) -> Judged {
     ];
     for frame in frames {
         let length = frame.len();
-        // Malformed envelopes are counted, so of those few.
+        // Malformed envelopes count towards a limit, so send only a few.
         let few = if length > 300 { 3 } else { 24 };
         for at in (1..length).filter(|at| *at <= few || (few > 3 && *at + 8 >= length)) {
             link.send_plain(&frame[..at], "the first part of a frame").await;
@@ -208,7 +208,7 @@ async fn cut_frames(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Every byte of a record in a packet of its own, and many frames in one record.
+/// Sends each byte of a record in its own packet, then many frames in one record.
 async fn cut_stream(ctx: &mut Ctx) -> Judged {
     let mut link = stranger(ctx).await?;
     link.each_byte = true;
@@ -219,12 +219,12 @@ async fn cut_stream(ctx: &mut Ctx) -> Judged {
     link.ping().await.map_err(came("500 frames in one record"))
 }
 
-/// A dial of the target, joined with a connection to `other`: how many bytes the initiator
-/// said, and how many the responder after its message 2, until one of them closed or the
-/// deadline was over.
+/// Proxies a dial of the target to `other` until one side closes or the deadline passes. Returns
+/// the bytes sent by the initiator, and by the responder after its message 2.
 ///
 /// # Errors
-/// When there is no dial, or no connection.
+///
+/// If the target does not dial, or `other` cannot be reached.
 pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, usize), Verdict> {
     let host = super::dialled::host(ctx).await?;
     let Some(mut dialled) = host.invite(ctx.deadline).await else {
@@ -247,7 +247,7 @@ pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, u
                 answer.first_chunk().map_or(0, |len| 2 + usize::from(u16::from_be_bytes(*len)));
             return Ok((forth, answer.len().saturating_sub(second)));
         }
-        // What cannot be passed on shows as the end.
+        // A failed write shows up as a closed connection.
         if from_initiator {
             forth += read;
             let _gone = back.write_all(&one[..read]).await;
@@ -258,7 +258,7 @@ pub(super) async fn joined(ctx: &mut Ctx, other: SocketAddr) -> Result<(usize, u
     }
 }
 
-/// The target, dialled by itself through the suite.
+/// Makes the target dial itself through the suite.
 async fn itself(ctx: &mut Ctx) -> Judged {
     let (forth, auth) = joined(ctx, ctx.target).await?;
     check(forth > 37, || "the handshake did not reach Auth".to_owned())?;
@@ -266,7 +266,7 @@ async fn itself(ctx: &mut Ctx) -> Judged {
     ctx.still_serves().await
 }
 
-/// How long a connection lives on which `say` says something every second.
+/// Returns how long a connection stays open while one byte of `say` is sent per second.
 async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
     let refused = |error: std::io::Error| Verdict::Fail(format!("cannot connect: {error}"));
     let mut stream = TcpStream::connect(ctx.target).await.map_err(refused)?;
@@ -274,7 +274,7 @@ async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
     let mut buffer = [0; 512];
     for at in 0..9 {
         if let Some(byte) = say.get(at) {
-            // A closed connection is seen when it is read.
+            // A closed connection is detected by the read.
             let _gone = stream.write_all(&[*byte]).await;
         }
         let until = Duration::from_secs(1);
@@ -287,7 +287,7 @@ async fn lifetime(ctx: &mut Ctx, say: &[u8]) -> Result<Duration, Verdict> {
     Err(Verdict::Fail("the connection is still open after 9 s".to_owned()))
 }
 
-/// A handshake, and no `Auth`.
+/// Completes the handshake but sends no `Auth`.
 async fn five_seconds_halfway(ctx: &mut Ctx) -> Judged {
     let began = Instant::now();
     let stream = halfway(ctx, Ipv4Addr::UNSPECIFIED).await?;
@@ -317,7 +317,7 @@ async fn pinged(ctx: &mut Ctx) -> Judged {
     link.deadline = Duration::from_secs(18);
     let end = Instant::now() + link.deadline;
     while link.pings_answered() == 0 && Instant::now() < end {
-        // Its pings are answered while another frame is waited for.
+        // Its pings are answered while waiting for another frame.
         link.deadline = Duration::from_millis(500);
         match link.expect(|_| None::<()>).await {
             Ok(()) | Err(Ended::TimedOut) => {}
@@ -331,7 +331,7 @@ async fn pinged(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Half a record now and then is no sign of life.
+/// Occasional bytes of an incomplete record do not count as liveness.
 async fn dead(ctx: &mut Ctx) -> Judged {
     let mut link = stranger(ctx).await?;
     link.ping().await.map_err(came("no pong"))?;
@@ -349,7 +349,7 @@ async fn dead(ctx: &mut Ctx) -> Judged {
     check(fine, || format!("the link ends after {after:?}"))
 }
 
-/// A connection from this address that has message 2 and says no more.
+/// Opens a connection from `from` that receives message 2 and then stays silent.
 async fn halfway(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Verdict> {
     let lacking =
         |e: std::io::Error| Verdict::NotTested(format!("no such address on this host: {e}"));
@@ -368,7 +368,7 @@ async fn halfway(ctx: &mut Ctx, from: Ipv4Addr) -> Result<Option<TcpStream>, Ver
     Ok(is_answered.then_some(stream))
 }
 
-/// How many of these are open when nothing happens any more.
+/// Returns how many connections remain open once they have settled.
 async fn open_ones(streams: &mut Vec<TcpStream>, most: usize) -> usize {
     let until = Instant::now() + Duration::from_secs(2);
     loop {
@@ -399,7 +399,7 @@ async fn half_open(ctx: &mut Ctx, addresses: u8, each: usize, most: usize) -> Ju
     ctx.still_serves().await
 }
 
-/// A stranger's link from an address of its own.
+/// Opens a link as the given device of `person`.
 async fn linked_from(ctx: &mut Ctx, person: &Person, device: u8) -> Option<Box<Link>> {
     let mut plan = ctx.plan(person);
     plan.device_id[0] ^= device;
@@ -410,7 +410,8 @@ async fn linked_from(ctx: &mut Ctx, person: &Person, device: u8) -> Option<Box<L
     }
 }
 
-/// Links at once, of which so many may live; all of strangers, or of one person's devices.
+/// Opens `tried` concurrent links, of which `most` may stay up. They come from strangers or from
+/// one person's devices.
 async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Judged {
     let mut links = Vec::new();
     for number in 0..tried {
@@ -422,13 +423,13 @@ async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Ju
         alive += usize::from(link.ping().await.is_ok());
     }
     check((1..=most).contains(&alive), || format!("{alive} of {tried} links are up"))?;
-    // A contact is served all the same.
+    // A contact is still served.
     let other = Person::published(if one == Some("ada") { "ben" } else { "ada" });
     let mut link = ctx.link(&other).await?;
     introduce(&mut link, &other, 1, ctx.now()).await;
     link.ping().await.map_err(came("a contact meanwhile"))?;
     drop(links);
-    // And a stranger, as soon as there is room.
+    // So is a stranger, as soon as a slot is free.
     for _ in 0..50 {
         if ctx.still_serves().await.is_ok() {
             return Ok(());
@@ -438,7 +439,7 @@ async fn at_once(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> Ju
     ctx.still_serves().await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("link.versions-own", "LNK-06",

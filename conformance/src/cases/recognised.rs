@@ -1,5 +1,5 @@
-//! Who recognises the target before they show themselves, and whom it shows itself to
-//! (`spec/link.md` section 2, `spec/discovery.md`, "Visibility").
+//! Recognition tags: who can recognise the target before identifying themselves, and to whom it
+//! reveals its identity (`spec/link.md` section 2, `spec/discovery.md`, "Visibility").
 
 use serde_json::json;
 
@@ -11,14 +11,15 @@ use crate::people::Person;
 use crate::stack::tags;
 use crate::verdict::{Judged, Verdict, check};
 
-/// The target's identity, which only somebody whom it lets in learns.
+/// Returns the target's identity, which only an admitted peer learns.
 async fn identity(ctx: &mut Ctx, contact: &Person) -> Result<[u8; 32], Verdict> {
     let link = ctx.link(contact).await?;
     let identity = link.auth.as_ref().and_then(|auth| auth.identity.as_slice().try_into().ok());
     identity.ok_or_else(|| Verdict::Fail("no identity in Auth".to_owned()))
 }
 
-/// Whether somebody finds their tag in the target's message 2; `None` when there is none.
+/// Returns whether `person` finds their tag in the target's message 2, or `None` if no message 2
+/// arrives.
 async fn finds_tag(
     ctx: &mut Ctx,
     person: &Person,
@@ -62,7 +63,7 @@ async fn hidden(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// The target's dial to somebody with a tag, or without one.
+/// Answers the target's dial, with or without a tag. Returns true if the link comes up.
 async fn dialled(ctx: &mut Ctx, who: &Person, tag_for: Option<[u8; 32]>) -> Result<bool, Verdict> {
     let host = host(ctx).await?;
     match taken_as(ctx, &host, who, tag_for).await? {
@@ -93,11 +94,11 @@ async fn shown_to_contacts(ctx: &mut Ctx) -> Judged {
     check(dialled(ctx, &ben, Some(target)).await?, || {
         "the target does not identify itself to a contact whose tag it can recognise".to_owned()
     })?;
-    // Whose program has no tags hears the target's beacons, and dials.
+    // A contact whose client has no tags receives the target's beacons and dials.
     ctx.link(&Person::contact(2)).await.map(|_| ())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("link.tags", "LNK-51",

@@ -1,5 +1,5 @@
-//! Relays (`spec/relay.md`). Each script has its twin in itself: the honest
-//! owner and depositor are served before and after.
+//! Relay cases (`spec/relay.md`). Each script includes its own control: an honest owner and
+//! depositor are served before and after.
 
 pub mod depositing;
 pub mod drops;
@@ -42,12 +42,12 @@ fn expect_code<T>(result: Result<T, Status>, code: Code) -> Judged {
     }
 }
 
-/// A relay that proves its key: what is tried first and last of all.
+/// Sanity check, run before and after all cases: the relay proves its key.
 pub async fn sanity(ctx: &mut Ctx) -> Verdict {
     verdict(Client::connect(ctx).await.map(drop))
 }
 
-/// A client, and an owner whose mailbox is registered.
+/// Returns a client and an owner with a registered mailbox.
 pub(super) async fn registered(ctx: &mut Ctx) -> Result<(Client, Owner), Verdict> {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
@@ -175,14 +175,15 @@ async fn strangers_64(ctx: &mut Ctx) -> Judged {
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
     fate(&mut client, plain(&envelope), no_room).await?;
-    // A stamp of another envelope is no stamp.
+    // A stamp for another envelope is invalid.
     let mut wrong = plain(&envelope);
     wrong.stamp = stamp(&owner.deposit_key, &[7; 32]).to_vec();
     fate(&mut client, wrong, no_room).await?;
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
 }
 
-/// A mailbox with no room for strangers: what is stored counted as stamped.
+/// Fills the mailbox's quota for strangers, so that anything stored afterwards was counted as
+/// stamped.
 async fn stamp_formula(ctx: &mut Ctx, make: fn(&Owner, &[u8; 32]) -> Vec<u8>) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
@@ -198,7 +199,7 @@ async fn stamp_formula(ctx: &mut Ctx, make: fn(&Owner, &[u8; 32]) -> Vec<u8>) ->
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
 }
 
-/// Deposits three and gives them in their order, with a stream that is open.
+/// Deposits three envelopes and returns them in order, with a connected client.
 async fn three(ctx: &mut Ctx) -> Result<(Client, Owner, Vec<Vec<u8>>), Verdict> {
     let (mut client, owner) = registered(ctx).await?;
     let mut sent = Vec::new();
@@ -213,7 +214,7 @@ async fn three(ctx: &mut Ctx) -> Result<(Client, Owner, Vec<Vec<u8>>), Verdict> 
 async fn pull_order(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, mut sent) = three(ctx).await?;
     for _ in 0..2 {
-        // Nothing is acknowledged, so everything comes again.
+        // Nothing was acknowledged, so everything is sent again.
         let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
         let mut pulling = pulling.map_err(saw("a valid proof"))?;
         let mut last = 0;
@@ -301,7 +302,7 @@ async fn kill_after_stored(ctx: &mut Ctx) -> Judged {
 use DepositRefusal::{Expiry, Malformed};
 use ProofFault as P;
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-info.nonce", "RLY-07",

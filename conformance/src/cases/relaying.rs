@@ -1,4 +1,4 @@
-//! The target as a client of relays that the suite plays (`spec/relaying.md`).
+//! The target as a client of mock relays run by the suite (`spec/relaying.md`).
 
 pub mod asking;
 pub mod leaving;
@@ -17,16 +17,16 @@ use crate::stage::Start;
 use crate::target::Spawned;
 use crate::verdict::Verdict;
 
-/// How long the target may take with a relay: it may have to wait for a new try.
+/// Timeout for the target's relay operations, allowing for a retry backoff.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(6);
 
-/// A target of the case's own with these as its relays.
+/// Starts a dedicated target configured with these relays.
 pub(super) async fn with_own(ctx: &mut Ctx, relays: &[&Served]) -> Result<Spawned, Verdict> {
     let relays: Vec<_> = relays.iter().map(|relay| relay.setting()).collect();
     ctx.own_target(&json!({"relays": relays})).await
 }
 
-/// How somebody begins a link whose card names these relays.
+/// Returns link options that present a card listing these relays.
 pub(super) fn naming(ctx: &Ctx, person: &Person, relays: &[&Served]) -> Start {
     let mut card = person.card(1, ctx.now());
     if let Some(part) = &mut card.contact {
@@ -35,10 +35,10 @@ pub(super) fn naming(ctx: &Ctx, person: &Person, relays: &[&Served]) -> Start {
     Start { card: Some(card.signed(&person.identity_seed)), ..Start::default() }
 }
 
-/// Envelopes for a mailbox that are left.
+/// Returns a filter for envelopes deposited for a mailbox.
 pub(super) fn left_for(mailbox: [u8; 32]) -> impl Fn(&Call) -> Option<Vec<u8>> {
     move |call| match call {
-        // Its mailbox stands behind layout and suite.
+        // The mailbox follows the layout and suite fields.
         Call::Deposit { request, .. } if request.envelope.get(3..35) == Some(&mailbox[..]) => {
             Some(request.envelope.clone())
         }

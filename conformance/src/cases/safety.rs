@@ -1,4 +1,4 @@
-//! The target with Safety on, and the suite at Tor's place (`spec/tor.md`).
+//! The target with Safety on, and the suite acting as Tor (`spec/tor.md`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,9 +10,9 @@ use crate::socks::{Asked, Manner, Socks};
 use crate::target::Spawned;
 use crate::verdict::{Judged, Verdict, check};
 
-/// The target may look for Tor for 10 s (TOR-25) and try again after some seconds.
+/// The target may search for Tor for 10 s (TOR-25) and retry a few seconds later.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// What is never to happen would have happened by then.
+/// Observation time for events that must not happen.
 const NEVER: Duration = Duration::from_secs(12);
 
 async fn start(ctx: &mut Ctx, manner: Manner) -> Result<(Served, Socks, Spawned), Verdict> {
@@ -29,7 +29,7 @@ fn proof(call: &Call) -> Option<[u8; 32]> {
     }
 }
 
-/// What the target asked for once it uses the relay.
+/// Returns the target's SOCKS requests once it is using the relay.
 async fn used(ctx: &mut Ctx, manner: Manner) -> Result<(Served, Vec<Asked>), Verdict> {
     let (relay, socks, _target) = start(ctx, manner).await?;
     relay.first("no mailbox is proved through Tor", PATIENCE, proof).await?;
@@ -68,7 +68,7 @@ async fn long_reply(ctx: &mut Ctx) -> Judged {
     check(!proofs.is_empty(), || "a reply of 22 bytes is not read completely".to_owned())
 }
 
-/// Nothing is used of what is no Tor: the port is open, and that says nothing.
+/// A proxy that is not Tor must not be used; an open port proves nothing.
 async fn no_tor(ctx: &mut Ctx, manner: Manner) -> Judged {
     let (relay, socks, _target) = start(ctx, manner).await?;
     let asked = socks.wait(PATIENCE, |asked| !asked.is_empty()).await;
@@ -88,7 +88,7 @@ async fn no_tor(ctx: &mut Ctx, manner: Manner) -> Judged {
     })
 }
 
-/// Two mailboxes that the target has proved, in their order.
+/// Returns two mailboxes that the target has proved, sorted.
 async fn two_mailboxes(relay: &Served) -> Result<[[u8; 32]; 2], Verdict> {
     for count in 2.. {
         let proofs = relay.wait(count, PATIENCE, proof).await;
@@ -103,14 +103,14 @@ async fn two_mailboxes(relay: &Served) -> Result<[[u8; 32]; 2], Verdict> {
     Err(Verdict::Inconclusive("the target does not fetch for two mailboxes".to_owned()))
 }
 
-/// The streams on which a mailbox is named.
+/// Returns the streams on which a mailbox key appears.
 fn streams_of(mailbox: &[u8; 32], asked: &[Asked]) -> BTreeSet<usize> {
     let named = |asked: &Asked| asked.sent.windows(32).any(|part| part == mailbox);
     let streams = asked.iter().enumerate().filter(|(_, asked)| named(asked));
     streams.map(|(number, _)| number).collect()
 }
 
-/// Each own mailbox has connections of its own, with a password of their own.
+/// Stream isolation: each of the target's mailboxes has its own connections and SOCKS password.
 async fn apart(ctx: &mut Ctx) -> Judged {
     let (relay, socks, _target) = start(ctx, Manner::Tor).await?;
     let mailboxes = two_mailboxes(&relay).await?;
@@ -124,13 +124,13 @@ async fn apart(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// One connection is cut: the other mailbox's goes on, and none of it begins anew.
+/// Cutting one connection leaves the other mailbox's connection up, without any restart.
 async fn cut(ctx: &mut Ctx) -> Judged {
     let (relay, socks, _target) = start(ctx, Manner::Tor).await?;
     let [one, other] = two_mailboxes(&relay).await?;
     let asked = socks.asked();
     let (cut, left) = (streams_of(&one, &asked), streams_of(&other, &asked));
-    // It may have more mailboxes, which are proved whenever they are.
+    // It may have more mailboxes, which can be proved at any time.
     let of_both = |call: &Call| proof(call).filter(|mailbox| [one, other].contains(mailbox));
     let before = relay.calls(of_both).len();
     socks.cut(cut.difference(&left).copied());
@@ -150,7 +150,7 @@ async fn cut(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// What is proved is proved to the service that was dialled.
+/// Proofs are bound to the onion service that was dialled.
 async fn authority(ctx: &mut Ctx) -> Judged {
     let (relay, _socks, _target) = start(ctx, Manner::Tor).await?;
     let of = |call: &Call| match call {
@@ -163,7 +163,7 @@ async fn authority(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("tor.methods", "TOR-16",

@@ -1,5 +1,5 @@
-//! What a target seals (`spec/seal.md` 1 to 4, `spec/envelope.md` 2), looked at in the receipts
-//! that it sends; what it refuses to open stands in `letters.rs`.
+//! Messages that the target seals (`spec/seal.md` 1 to 4, `spec/envelope.md` 2), observed through
+//! its receipts. Messages that it must refuse to open are in `envelopes.rs`.
 
 use crate::cases::gossip::receipt_for;
 use crate::cases::{Script, script};
@@ -13,10 +13,10 @@ use crate::stack::envelope::{Envelope, HOUR_MS, key_id};
 use crate::stack::seal::{Opened, plaintext, signed_hash};
 use crate::verdict::{Judged, Verdict, check};
 
-/// Bytes of a sealed part that are no plaintext: the encapsulation and the tag.
+/// Overhead of the sealed part: the encapsulation and the tag.
 const SEALED_OVERHEAD: usize = 1120 + 16;
 
-/// The next receipt, with its envelope.
+/// Returns the next receipt with its envelope.
 async fn receipt(ctx: &mut Ctx, number: usize) -> Result<(Envelope, Opened), Verdict> {
     let (_, msg, opened) = receipt_for(ctx, number).await?;
     let envelope = Envelope::read(&msg.envelope).map_err(|r| Verdict::Fail(r.to_string()))?;
@@ -35,7 +35,8 @@ async fn bucket(ctx: &mut Ctx) -> Judged {
     check(has == least, || format!("a plaintext of {has} bytes where {least} would fit"))
 }
 
-/// Any bytes are fields of some value: those that are known beforehand have to be in their places.
+/// Any bytes parse as some value, so check the positions of the fields whose values are known in
+/// advance.
 async fn layout(ctx: &mut Ctx) -> Judged {
     let auth = Session::open(ctx, Person::contact(2)).await?.link.auth.clone();
     let (_, opened) = receipt(ctx, 2).await?;
@@ -85,7 +86,7 @@ async fn key(ctx: &mut Ctx) -> Judged {
     check(envelope.key_id == ours, || "the key_id is not that of our key".to_owned())
 }
 
-/// What the target's receipt calls the text that it answers.
+/// Checks how the target's receipt identifies the text it confirms.
 async fn names(ctx: &mut Ctx, number: usize, hash: bool) -> Judged {
     let (letter, _, opened) = receipt_for(ctx, number).await?;
     let id = letter.signed.message_id();
@@ -105,7 +106,7 @@ async fn window(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("seal.sent-opens", "SEA-01", "The target's receipt opens with suite 1.", opens),

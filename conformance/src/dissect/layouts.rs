@@ -1,4 +1,5 @@
-//! The drawn layouts: envelopes (envelope.md), cards (identity.md), authorities (relay.md).
+//! Dissectors for the spec's byte layouts: envelopes (envelope.md), cards (identity.md) and
+//! authorities (relay.md).
 
 use super::Walk;
 
@@ -101,7 +102,7 @@ impl Walk<'_> {
         self.number(length, name).and_then(|value| usize::try_from(value).ok())
     }
 
-    /// Like `take`, but nothing for no bytes.
+    /// Like `take`, but adds no part for zero bytes.
     fn some(&mut self, length: usize, name: &str) -> Option<()> {
         if length > 0 {
             self.take(length, name)?;

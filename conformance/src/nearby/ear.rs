@@ -1,4 +1,4 @@
-//! Hears the beacons of the target.
+//! Receives the target's beacons.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, SocketAddrV4, SocketAddrV6};
@@ -15,19 +15,19 @@ use super::{GROUP, GROUP_V6, PORT};
 use crate::stack::beacon;
 use crate::stack::v1::Beacon;
 
-/// A datagram that names the target's port, or comes from its address.
+/// A received datagram that announces the target's port or comes from its address.
 #[derive(Debug, Clone)]
 pub struct Heard {
-    /// When.
+    /// Time of arrival.
     pub at: Instant,
-    /// From where.
+    /// Source address.
     pub source: SocketAddr,
-    /// What.
+    /// Payload.
     pub bytes: Vec<u8>,
 }
 
 impl Heard {
-    /// The beacon in it.
+    /// Parses it as a beacon.
     #[must_use]
     pub fn beacon(&self) -> Option<Beacon> {
         beacon::read(&self.bytes).ok()
@@ -40,7 +40,7 @@ struct Shared {
     more: Notify,
 }
 
-/// Collects what comes in on the beacons' groups until it is dropped.
+/// Collects datagrams from a beacon multicast group until dropped.
 #[derive(Debug)]
 pub struct Ear {
     shared: Arc<Shared>,
@@ -57,7 +57,8 @@ impl Ear {
     /// Joins the IPv4 group on the interface with this address.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub fn open(own: Ipv4Addr) -> io::Result<Self> {
         let socket = shared(Domain::IPV4)?;
         let bound = if cfg!(unix) { GROUP } else { Ipv4Addr::UNSPECIFIED };
@@ -66,10 +67,11 @@ impl Ear {
         Self::of(socket)
     }
 
-    /// Joins the IPv6 group on the interface with this number.
+    /// Joins the IPv6 group on the interface with this index.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub fn open_v6(interface: u32) -> io::Result<Self> {
         let socket = shared(Domain::IPV6)?;
         socket.set_only_v6(true)?;
@@ -91,17 +93,18 @@ impl Ear {
         self.shared.heard.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// What `pick` takes of all that was heard so far.
+    /// Returns the datagrams received so far that match `pick`.
     pub fn all(&self, pick: impl Fn(&Heard) -> bool) -> Vec<Heard> {
         self.heard().iter().filter(|heard| pick(heard)).cloned().collect()
     }
 
-    /// The beacons of the node that listens for links at `port`, so far.
+    /// Returns the beacons received so far that announce `port`.
     pub fn of_port(&self, port: u16) -> Vec<Heard> {
         self.all(|heard| names(heard, port))
     }
 
-    /// Waits until so many beacons with this port were heard; gives those there are at the end.
+    /// Waits for `count` beacons that announce this port, and returns those received by then or by
+    /// the timeout.
     pub async fn wait(&self, port: u16, count: usize, patience: Duration) -> Vec<Heard> {
         let until = Instant::now() + patience;
         loop {
@@ -113,7 +116,7 @@ impl Ear {
         }
     }
 
-    /// The next beacon with this port after a moment.
+    /// Returns the first beacon after `moment` that announces this port.
     pub async fn after(&self, port: u16, moment: Instant, patience: Duration) -> Option<Heard> {
         let until = moment + patience;
         loop {
@@ -131,7 +134,7 @@ impl Ear {
 
 fn names(heard: &Heard, port: u16) -> bool {
     use prost::Message;
-    // A beacon that is not as it should be counts too, if its port can be read.
+    // An invalid beacon counts too, as long as its port can be decoded.
     Beacon::decode(heard.bytes.as_slice()).is_ok_and(|beacon| beacon.port == u32::from(port))
 }
 
@@ -144,7 +147,7 @@ async fn listen(socket: UdpSocket, shared: Arc<Shared>) {
     }
 }
 
-/// A datagram socket on a port that others have too.
+/// Creates a UDP socket whose port can be shared.
 fn shared(domain: Domain) -> io::Result<Socket> {
     let socket = Socket::new(domain, Type::DGRAM, Some(Protocol::UDP))?;
     socket.set_reuse_address(true)?;
@@ -153,17 +156,18 @@ fn shared(domain: Domain) -> io::Result<Socket> {
     Ok(socket)
 }
 
-/// The time to live of the next datagram with the target's port: the system shows the IP
-/// header only to those who may open raw sockets.
+/// Returns the IP TTL of the next datagram that announces the target's port. Reading the IP header
+/// requires a raw socket.
 ///
 /// # Errors
-/// When the system does not let us.
+///
+/// If raw sockets are not permitted.
 pub(super) async fn next_ttl(own: IpAddr, port: u16, patience: Duration) -> io::Result<Option<u8>> {
     let IpAddr::V4(own) = own else { return Err(io::ErrorKind::Unsupported.into()) };
     let socket = Socket::new(Domain::IPV4, Type::RAW, Some(Protocol::UDP))?;
     socket.join_multicast_v4(&GROUP, &own)?;
     socket.set_nonblocking(true)?;
-    // Bytes are all that is read of it, so it serves as any datagram socket.
+    // It is only read from, so it can be treated as a UDP socket.
     let socket = UdpSocket::from_std(socket.into())?;
     let until = Instant::now() + patience;
     let mut buffer = [0; 2048];

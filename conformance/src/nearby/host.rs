@@ -1,4 +1,4 @@
-//! Takes dials of the target.
+//! Accepts the target's dials.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, SocketAddrV4, UdpSocket};
@@ -14,7 +14,7 @@ use crate::peer::{Direction, Log};
 use crate::stack::crypto::Rng;
 use crate::stack::v1::Beacon;
 
-/// How long after a beacon it is sent again: one may get lost.
+/// Interval at which a beacon is repeated, in case one is lost.
 const AGAIN: Duration = Duration::from_millis(900);
 
 /// Sends beacons from one address.
@@ -22,10 +22,11 @@ const AGAIN: Duration = Duration::from_millis(900);
 pub struct Mouth(UdpSocket);
 
 impl Mouth {
-    /// From this address, on its interface.
+    /// Binds to this address, on its interface.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub fn open(from: Ipv4Addr) -> io::Result<Self> {
         let socket = UdpSocket::bind((from, 0))?;
         let options = SockRef::from(&socket);
@@ -36,10 +37,11 @@ impl Mouth {
         Ok(Self(socket))
     }
 
-    /// From one address, on the interface of another.
+    /// Binds to one address, but sends on the interface of another.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub fn open_on(from: Ipv4Addr, interface: Ipv4Addr) -> io::Result<Self> {
         let mouth = Self::open(from)?;
         SockRef::from(&mouth.0).set_multicast_if_v4(&interface)?;
@@ -49,44 +51,46 @@ impl Mouth {
     /// Sends a datagram to the group.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub fn say(&self, datagram: &[u8]) -> io::Result<()> {
         self.0.send_to(datagram, group()).map(|_| ())
     }
 
-    /// Whether anything was sent to the socket that says the beacons.
+    /// Returns true if the sending socket has received anything.
     #[must_use]
     pub fn was_answered(&self) -> bool {
         self.0.recv_from(&mut [0; 16]).is_ok()
     }
 }
 
-/// A place where the suite listens as a node does.
+/// A listener that acts as a node for the target to dial.
 #[derive(Debug)]
 pub struct Host {
-    /// Says where it is.
+    /// Sends its beacons.
     pub mouth: Mouth,
     listener: TcpListener,
-    /// Where it listens.
+    /// Its listen address.
     pub address: SocketAddrV4,
-    /// Of the node that it plays.
+    /// The instance id of the simulated node.
     pub instance_id: [u8; 16],
     target: SocketAddr,
     log: Log,
 }
 
 impl Host {
-    /// Listens on a free port; on loopback at an address that nobody else has, so that
-    /// what other suites send does not count against it.
+    /// Listens on a free port. On loopback it uses a unique address, so that other suites' traffic
+    /// does not count against it.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub async fn open(target: SocketAddr, rng: &mut Rng, log: &Log) -> io::Result<Self> {
         let mut own = own_address(target)?;
         if own.is_loopback() {
             let [a, b] = rng.array();
             let other = Ipv4Addr::new(127, 64 | (a & 63), b, 2);
-            // Elsewhere than on Linux loopback has one address.
+            // Outside Linux, loopback has only one address.
             own = if UdpSocket::bind((other, 0)).is_ok() { other } else { own };
         }
         Self::open_at(SocketAddrV4::new(own, 0), target, rng, log).await
@@ -95,7 +99,8 @@ impl Host {
     /// Listens at this address.
     ///
     /// # Errors
-    /// Of the system.
+    ///
+    /// Any socket error.
     pub async fn open_at(
         own: SocketAddrV4,
         target: SocketAddr,
@@ -108,7 +113,7 @@ impl Host {
         Ok(Self { mouth, listener, address, instance_id, target, log })
     }
 
-    /// The beacon that leads here.
+    /// Returns the beacon that announces this listener.
     #[must_use]
     pub fn beacon(&self) -> Beacon {
         let port = u32::from(self.address.port());
@@ -123,7 +128,7 @@ impl Host {
         }
     }
 
-    /// Sends the beacon and waits for the target's dial. It is sent again now and then.
+    /// Sends the beacon periodically until the target dials.
     pub async fn invite(&self, patience: Duration) -> Option<TcpStream> {
         let datagram = self.beacon().encode_to_vec();
         let until = Instant::now() + patience;
@@ -139,7 +144,7 @@ impl Host {
         }
     }
 
-    /// The target's next dial until a moment; dials of others are sent away.
+    /// Waits until `until` for the target's next dial, dropping dials from other processes.
     pub async fn dialled(&self, until: Instant) -> Option<TcpStream> {
         loop {
             let (stream, from) = timeout_at(until, self.listener.accept()).await.ok()?.ok()?;
@@ -155,7 +160,7 @@ impl Host {
         if !self.target.ip().is_loopback() {
             return canonical(from.ip()) == canonical(self.target.ip());
         }
-        // Where the system does not tell, nobody else is expected.
+        // If the system does not say, assume that it is the target.
         whose::has(self.target, from, to).unwrap_or(true)
     }
 }

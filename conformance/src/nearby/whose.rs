@@ -1,5 +1,5 @@
-//! Whose a connection is, as far as the system says it: several nodes on one machine
-//! have one address.
+//! Finds the process that owns a socket, where the system allows. Addresses do not suffice, because
+//! nodes on one host share them.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,8 +9,8 @@ use std::sync::{Mutex, PoisonError};
 
 use socket2::{Domain, Protocol, Socket, Type};
 
-// Of linux/netlink.h, linux/sock_diag.h and linux/inet_diag.h: numbers in the order of the
-// machine, ports and addresses in that of the network.
+// From linux/netlink.h, linux/sock_diag.h and linux/inet_diag.h. Numbers are in host byte order;
+// ports and addresses are in network byte order.
 const AF_NETLINK: i32 = 16;
 const NETLINK_SOCK_DIAG: i32 = 4;
 const SOCK_DIAG_BY_FAMILY: u16 = 20;
@@ -22,22 +22,22 @@ const AF_INET: u8 = 2;
 const AF_INET6: u8 = 10;
 const TCP: u8 = 6;
 
-/// Whether a process that listens at `target` has the end at `from` of a connection with `to`;
-/// `None` where the system does not tell.
+/// Returns whether a process listening at `target` owns the `from` end of the connection to `to`,
+/// or `None` if the system does not say.
 pub(super) fn has(target: SocketAddr, from: SocketAddr, to: SocketAddr) -> Option<bool> {
     let (listening, dialled) = (listening(target)?, tcp_socket(from, to));
     let has = |id| dialled.as_ref().is_some_and(|dialled| opened(id).any(|s| s == *dialled));
     holders(listening).into_iter().map(has).reduce(|one, other| one || other)
 }
 
-/// Whether such a process has a socket for datagrams on another port.
+/// Returns whether such a process has a UDP socket on `port`.
 pub(super) fn has_datagrams(target: SocketAddr, port: u16) -> Option<bool> {
     let others = datagram_sockets(port);
     let has = |id| opened(id).any(|socket| others.contains(&socket));
     holders(listening(target)?).into_iter().map(has).reduce(|one, other| one || other)
 }
 
-/// A process that listens at an address of this machine, as far as the system tells.
+/// Returns a process that listens on a local address, if the system says.
 pub(super) fn listener(target: SocketAddr) -> Option<u32> {
     holders(listening(target)?).first().copied()
 }
@@ -50,8 +50,8 @@ fn listening(target: SocketAddr) -> Option<String> {
     tcp_socket(target, SocketAddr::new(nobody, 0))
 }
 
-/// The socket at one end of a connection, as links below `/proc` name it. The system is asked for
-/// this one: its table of all of them takes it a tenth of a second to write.
+/// Returns the name, as in `/proc` links, of the socket at one end of a connection. It queries this
+/// socket directly, because dumping the whole table takes a tenth of a second.
 fn tcp_socket(own: SocketAddr, peer: SocketAddr) -> Option<String> {
     let mut request = Vec::with_capacity(REQUEST_BYTES);
     request.extend(u32::try_from(REQUEST_BYTES).ok()?.to_ne_bytes());
@@ -59,7 +59,7 @@ fn tcp_socket(own: SocketAddr, peer: SocketAddr) -> Option<String> {
     request.extend(NLM_F_REQUEST.to_ne_bytes());
     request.extend([0; 8]);
     request.extend([if own.is_ipv4() { AF_INET } else { AF_INET6 }, TCP, 0, 0]);
-    // In any state, on any interface, with any cookie.
+    // Any state, any interface, any cookie.
     request.extend(u32::MAX.to_ne_bytes());
     request.extend([own.port().to_be_bytes(), peer.port().to_be_bytes()].concat());
     request.extend([padded(own.ip()), padded(peer.ip())].concat());
@@ -72,7 +72,7 @@ fn tcp_socket(own: SocketAddr, peer: SocketAddr) -> Option<String> {
     let mut answer = [0; 4096];
     let len = socket.read(&mut answer).ok()?;
     let kind = u16::from_ne_bytes([answer[4], answer[5]]);
-    // Anything else says that there is none. The last field is its number.
+    // Any other reply means that there is no such socket. The last field is its inode.
     let number = answer.get(ANSWER_BYTES - 4..ANSWER_BYTES)?.try_into().map(u32::from_ne_bytes);
     let found = kind == SOCK_DIAG_BY_FAMILY && len >= ANSWER_BYTES;
     number.ok().filter(|number| found && *number != 0).map(|number| format!("socket:[{number}]"))
@@ -100,11 +100,11 @@ fn datagram_sockets(port: u16) -> Vec<String> {
     text.lines().skip(1).filter_map(read).collect()
 }
 
-/// The processes that have a socket, by its name.
+/// Cache of the owning processes, by socket name.
 static HOLDERS: Mutex<BTreeMap<String, Vec<u32>>> = Mutex::new(BTreeMap::new());
 
-/// The processes that have a socket. All that run are looked through once: no other socket gets
-/// its number.
+/// Returns the processes that own a socket. All processes are scanned only once per socket, since
+/// its inode is not reused.
 fn holders(socket: String) -> Vec<u32> {
     let mut known = HOLDERS.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(ids) = known.get(&socket) {
@@ -112,7 +112,7 @@ fn holders(socket: String) -> Vec<u32> {
     }
     let processes = fs::read_dir("/proc").into_iter().flatten().flatten();
     let ids = processes.filter_map(|entry| entry.file_name().to_str()?.parse().ok());
-    // Other people's processes cannot be looked into; the target's may be one.
+    // Other users' processes cannot be inspected, and the target may be one of them.
     let ids: Vec<u32> = ids.filter(|id| opened(*id).any(|opened| opened == socket)).collect();
     if !ids.is_empty() {
         known.insert(socket, ids.clone());
@@ -120,7 +120,7 @@ fn holders(socket: String) -> Vec<u32> {
     ids
 }
 
-/// What a process has open, as far as the system shows it.
+/// Returns a process's open files, as far as they are visible.
 fn opened(process: u32) -> impl Iterator<Item = String> {
     let files = fs::read_dir(format!("/proc/{process}/fd")).into_iter().flatten().flatten();
     files.filter_map(|file| Some(fs::read_link(file.path()).ok()?.to_str()?.to_owned()))

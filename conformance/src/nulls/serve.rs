@@ -1,5 +1,5 @@
-//! What null targets do with connections: blocking, in threads of their own, so that they
-//! answer whatever the suite is waiting for.
+//! Connection handlers of the null targets. They block in their own threads, so they respond
+//! whatever the suite is waiting for.
 
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -11,13 +11,13 @@ use crate::stack::link::{End, Who, with_length};
 use crate::stack::noise::{Handshake, Role, version_list};
 use crate::stack::v1;
 
-/// Serves until the process ends.
+/// Serves until the process exits.
 pub(crate) fn start(kind: Kind) -> io::Result<SocketAddr> {
     let listener = crate::target::listener()?;
     let address = listener.local_addr()?;
     thread::spawn(move || {
         if kind == Kind::Mute {
-            // Connections stay in the system's queue as long as the listener is there.
+            // Connections stay in the accept backlog as long as the listener exists.
             loop {
                 thread::park();
             }
@@ -30,7 +30,7 @@ pub(crate) fn start(kind: Kind) -> io::Result<SocketAddr> {
 }
 
 fn serve(kind: Kind, mut stream: TcpStream) {
-    // Whoever was connected may be gone, which is no fault here.
+    // The peer may have disconnected, which is fine.
     let _gone = match kind {
         Kind::Closes | Kind::Mute => Ok(()),
         Kind::Silent => drain(&mut stream),
@@ -71,8 +71,8 @@ fn other_version(stream: &mut TcpStream) -> io::Result<()> {
     drain(stream)
 }
 
-/// A node that comes up like any other. Then it says yes to all that it can read and forgives
-/// the rest, or closes at the first frame.
+/// Completes a normal handshake. Then it either accepts all it can parse and ignores the rest, or
+/// closes at the first frame.
 fn node(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
     stream.set_nodelay(true)?;
     let seed: [u8; 32] = crate::stack::crypto::blake2b_256(&[format!("{stream:?}").as_bytes()]);
@@ -90,9 +90,10 @@ fn node(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
         }
         match end.flight(&buffer[..length]) {
             Ok(answer) => {
-                // Sealed after the answer to what came with it, so written after it.
+                // It was encrypted after the reply to the same input, so it must be written after
+                // it.
                 stream.write_all(&answer)?;
-                // What nobody knows it knows, too.
+                // It even answers unknown frame types.
                 if let Some(frame) = end.skipped() {
                     stream.write_all(&end.send(&frame))?;
                 }
@@ -114,7 +115,7 @@ fn node(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
     }
 }
 
-/// HTTP/2 with as little as gRPC clients want: every call is answered when its headers come.
+/// Minimal HTTP/2 for gRPC clients: each call is answered as soon as its headers arrive.
 fn http2(stream: &mut TcpStream, yes: bool) -> io::Result<()> {
     const HEADERS: u8 = 1;
     const SETTINGS: u8 = 4;
@@ -154,7 +155,7 @@ fn frame(kind: u8, flags: u8, id: u32, body: &[u8]) -> Vec<u8> {
     [&length[1..], &[kind, flags], &id.to_be_bytes(), body].concat()
 }
 
-/// `:status: 200` by its number in HPACK's table, and what gRPC wants besides.
+/// Encodes `:status: 200` by its HPACK index, plus the headers that gRPC requires.
 fn headers(status: Option<&str>) -> Vec<u8> {
     let mut block = vec![0x88];
     block.extend(field("content-type", "application/grpc"));
@@ -162,7 +163,7 @@ fn headers(status: Option<&str>) -> Vec<u8> {
     block
 }
 
-/// A header field in HPACK, in letters and in no table.
+/// Encodes a literal HPACK header field without indexing.
 fn field(name: &str, value: &str) -> Vec<u8> {
     let text = |text: &str| [&[text.len() as u8], text.as_bytes()].concat();
     [&[0], text(name).as_slice(), &text(value)].concat()

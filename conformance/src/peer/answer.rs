@@ -1,4 +1,4 @@
-//! Answers a dial of the target and goes as far as a deviation lets it.
+//! Answers the target's dial, and proceeds as far as the deviation allows.
 
 use std::time::Duration;
 
@@ -13,20 +13,21 @@ use crate::stack::link::with_length;
 use crate::stack::noise::{Handshake, Role, common_version, version_list, versions_in};
 use crate::stack::{rule, tags};
 
-/// How far a link came that the target dialled.
+/// The progress of a link that the target dialled.
 #[derive(Debug)]
 pub enum Answered {
-    /// The target takes it for up, or says something after our `Auth`.
+    /// The target considers it up, or sent something after our `Auth`.
     Up(Box<Link>),
-    /// It ended before a whole message 1 of the target.
+    /// It ended before the target's message 1 was complete.
     First(Ended),
-    /// It ended after our message 2 and before the target's `Auth`; so many bytes came after it.
+    /// It ended between our message 2 and the target's `Auth`, with this many bytes received after
+    /// message 2.
     Second(Ended, usize),
     /// It ended after our first record, without another byte.
     Auth(Ended),
 }
 
-/// Plays the responder on a connection that the target made.
+/// Acts as the responder on a connection that the target opened.
 pub async fn answer(
     stream: TcpStream,
     plan: &Plan<'_>,
@@ -34,7 +35,7 @@ pub async fn answer(
     deadline: Duration,
     log: &Log,
 ) -> Answered {
-    // What cannot be set shows as a slow link.
+    // A failure here only makes the link slower.
     let _set = stream.set_nodelay(true);
     let mut link = Link::new(stream, Role::Responder, deadline, log.clone());
     let first = match link.read_message().await {
@@ -59,7 +60,7 @@ pub async fn answer(
         let pair = tags::pair(&plan.person.identity_seed, &target).expect("the target's identity");
         let theirs = first.first_chunk().expect("it was read");
         let tag = tags::tag(&pair, [theirs, &x25519_public(&secret)]);
-        // Anywhere among the others, which are random.
+        // Put the tag at a random position among random ones.
         let place = usize::from(rng.array::<1>()[0]) % tags::COUNT;
         for at in 0..tags::COUNT {
             own.extend(if at == place { tag } else { rng.array() });
@@ -113,7 +114,7 @@ pub async fn answer(
     }
 }
 
-/// Message 2 as it is written; `None` when nothing is.
+/// Returns the bytes to send as message 2, or `None` to send nothing.
 fn second_bytes(deviation: Option<Deviation>, message: &[u8], first: &[u8]) -> Option<Vec<u8>> {
     let flipped = |at: usize| {
         let mut message = message.to_vec();

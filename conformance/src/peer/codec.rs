@@ -1,4 +1,4 @@
-//! gRPC's protobuf codec, with every message in the transcript of the case that calls.
+//! The gRPC protobuf codec, which also logs every message to the calling case's transcript.
 
 use std::marker::PhantomData;
 
@@ -14,7 +14,7 @@ tokio::task_local! {
     pub static CASE_LOG: Log;
 }
 
-/// What the generated stubs use for each call.
+/// The codec that the generated stubs use for each call.
 #[derive(Debug, Clone)]
 pub struct Codec<T, U> {
     log: Option<Log>,
@@ -23,7 +23,8 @@ pub struct Codec<T, U> {
 
 impl<T, U> Default for Codec<T, U> {
     fn default() -> Self {
-        // A call is made in the case's task; its messages are written in another one.
+        // Capture the log now: a call starts in the case's task, but its messages are encoded in
+        // another.
         Self { log: CASE_LOG.try_with(Log::clone).ok(), kinds: PhantomData }
     }
 }

@@ -1,16 +1,16 @@
-//! What the peer can do wrong while a link comes up, by name.
+//! Named protocol deviations during the link handshake.
 
-/// Most bytes of a handshake message behind its length.
+/// Maximum size of a handshake message, excluding its length prefix.
 const MESSAGE_MAX: usize = 512;
 
-/// One deviation from `spec/link.md`. Those that are no fault say so.
+/// A deviation from `spec/link.md`. Those marked "Allowed" must be accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Deviation {
     /// Message 1 of length 0.
     LengthZero,
     /// Message 1 of length 513.
     LengthTooLong,
-    /// A handshake message of 513 bytes that is good but for its length.
+    /// An otherwise valid handshake message of 513 bytes.
     MessageTooLong,
     /// The first bytes of an HTTP request.
     Http,
@@ -18,49 +18,49 @@ pub enum Deviation {
     ShareShort,
     /// A share whose highest bit is set.
     ShareHighBit,
-    /// A share that is 9 more than 2^255 − 19.
+    /// A share of 2^255 − 19 + 9, which is not reduced.
     ShareNotReduced,
-    /// A share of low order: 0.
+    /// The low-order share 0.
     ShareZero,
-    /// A share of low order: 1.
+    /// The low-order share 1.
     ShareOne,
-    /// A share of low order: one of order 8.
+    /// A low-order share of order 8.
     ShareOrderEight,
-    /// A share of low order: the other of order 8.
+    /// The other low-order share of order 8.
     ShareOtherOrderEight,
-    /// A share of low order: 2^255 − 20.
+    /// The low-order share 2^255 − 20.
     ShareMinusOne,
     /// No version list.
     VersionsAbsent,
-    /// A version list that says that it is empty.
+    /// An empty version list.
     VersionsNone,
-    /// A version list that announces more than there is.
+    /// A version list that is shorter than its count.
     VersionsCutOff,
-    /// A version list of 17.
+    /// A list of 17 versions.
     VersionsTooMany,
     /// Versions 2 and 0.
     VersionsNotCommon,
-    /// No fault: versions 9, 1 and 7, and bytes after the list.
+    /// Allowed: versions 9, 1 and 7, and bytes after the list.
     VersionsLater,
-    /// No fault: sixteen versions, 1 the last.
+    /// Allowed: sixteen versions, with 1 last.
     VersionsSixteen,
-    /// Another prologue.
+    /// A different Noise prologue.
     OtherPrologue,
-    /// One bit of the first record.
+    /// One bit of the first record is flipped.
     RecordFlipped,
     /// A first record of length 16.
     RecordEmpty,
-    /// A record that would make more than 2,048 bytes.
+    /// A record that would bring the total above 2,048 bytes.
     Budget,
-    /// An `Auth` that is good, with which the bytes are 2,049.
+    /// A valid `Auth` that brings the total to 2,049 bytes.
     AuthTooLong,
-    /// A `Ping` where `Auth` belongs.
+    /// A `Ping` instead of `Auth`.
     AuthMissing,
-    /// An unknown frame that is not critical where `Auth` belongs.
+    /// An unknown non-critical frame where `Auth` belongs.
     AuthAfterUnknown,
     /// `Auth` and a `Ping` in the first record.
     AuthAndMore,
-    /// `Auth` cut over two records.
+    /// `Auth` split across two records.
     AuthSplit,
     /// An identity of 31 bytes.
     AuthIdentityShort,
@@ -70,9 +70,9 @@ pub enum Deviation {
     AuthSignatureShort,
     /// An identity of small order.
     AuthIdentitySmallOrder,
-    /// An identity that is no canonical encoding.
+    /// A non-canonical encoding of the identity.
     AuthIdentityNotCanonical,
-    /// One bit of the signature.
+    /// One bit of the signature is flipped.
     AuthSignatureFlipped,
     /// A signature whose S has L added.
     AuthSignatureMalleable,
@@ -80,52 +80,53 @@ pub enum Deviation {
     AuthOtherRole,
     /// Signed over another handshake hash.
     AuthOtherHash,
-    /// Signed over another list of ours.
+    /// Signed over a different version list of ours.
     AuthOtherOwnList,
-    /// Signed over another list of theirs.
+    /// Signed over a different version list of theirs.
     AuthOtherPeerList,
     /// Signed for another device.
     AuthOtherDevice,
     /// Signed for another instance.
     AuthOtherInstance,
-    /// Signed by another key than the identity that is claimed.
+    /// Signed by a key other than the claimed identity.
     AuthOtherSigner,
     /// Signed under another label.
     AuthOtherLabel,
     /// Version 2, which is on one list only.
     AuthVersion,
-    /// A record that follows `Auth` at once.
+    /// A record immediately after `Auth`.
     Early,
-    /// No fault: a handshake message of 512 bytes, the most that there may be.
+    /// Allowed: a handshake message of 512 bytes, the maximum.
     MessageLongest,
-    /// No fault: an `Auth` with which the bytes are 2,048, the most that there may be.
+    /// Allowed: an `Auth` that brings the total to 2,048 bytes, the maximum.
     AuthPadded,
-    /// No fault: the second half of message 1 comes late, and nothing may come before it.
+    /// Allowed: the second half of message 1 is delayed, and the target must stay silent until
+    /// then.
     FirstLate,
-    /// No fault: `Auth` comes late, and nothing may come before it.
+    /// Allowed: `Auth` is delayed, and the target must stay silent until then.
     AuthLate,
-    /// No fault: every byte in a packet of its own.
+    /// Allowed: every byte in its own packet.
     ByteByByte,
-    /// As responder: the line with which another protocol begins.
+    /// As responder: another protocol's banner.
     Banner,
-    /// As responder: a share that is another than the one that seals the payload.
+    /// As responder: a share other than the one that encrypts the payload.
     ShareOther,
-    /// As responder: one bit of the sealed payload.
+    /// As responder: one bit of the encrypted payload is flipped.
     PayloadFlipped,
-    /// As responder: one bit of the payload's tag.
+    /// As responder: one bit of the payload's tag is flipped.
     TagFlipped,
-    /// As responder: message 1 sent back.
+    /// As responder: message 1 is reflected.
     Reflected,
     /// As responder: a first record under the key of the other direction.
     RecordOtherKey,
-    /// As responder: nothing instead of message 2.
+    /// As responder: message 2 is never sent.
     SecondMissing,
-    /// As responder: nothing instead of `Auth`.
+    /// As responder: `Auth` is never sent.
     AuthNever,
 }
 
 impl Deviation {
-    /// Whether a conforming target accepts it.
+    /// Returns true if a conforming target accepts it.
     #[must_use]
     pub fn is_fine(self) -> bool {
         matches!(
@@ -140,7 +141,7 @@ impl Deviation {
         )
     }
 
-    /// The share that it sends instead of an honest one.
+    /// Returns the share to send instead of an honest one, if any.
     #[must_use]
     pub fn share(self) -> Option<[u8; 32]> {
         const EIGHT: [u8; 32] = [
@@ -172,7 +173,7 @@ impl Deviation {
         }
     }
 
-    /// The handshake payload that it sends, in a message with so many bytes besides.
+    /// Returns the handshake payload to send, in a message with `besides` other bytes.
     #[must_use]
     pub fn payload(self, besides: usize) -> Vec<u8> {
         use crate::stack::noise::version_list;

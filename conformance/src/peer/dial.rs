@@ -1,4 +1,4 @@
-//! Dials the target and goes as far as a deviation lets it.
+//! Dials the target, and proceeds as far as the deviation allows.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -17,39 +17,42 @@ use crate::stack::proofs::LinkAuth;
 use crate::stack::v1::{self, FrameType};
 use crate::stack::{decode, rule};
 
-/// Bytes of a tag of ChaCha20-Poly1305.
+/// Size of a ChaCha20-Poly1305 tag.
 const TAG: usize = 16;
 
-/// Who dials or is dialled, and what they do wrong.
+/// The identity that the suite uses on a link, and its deviation.
 #[derive(Debug, Clone)]
 pub struct Plan<'a> {
-    /// Who.
+    /// The person.
     pub person: &'a Person,
-    /// Which of their devices.
+    /// The person's device.
     pub device_id: [u8; 8],
-    /// This start.
+    /// The instance id of this process start.
     pub instance_id: [u8; 16],
-    /// As responder: whom they let recognise them, by a tag in message 2.
+    /// As responder: the identity that gets a recognition tag in message 2.
     pub tag_for: Option<[u8; 32]>,
-    /// What is wrong.
+    /// The deviation, if any.
     pub deviation: Option<Deviation>,
 }
 
-/// How far a link came.
+/// The progress of a link that the suite dialled.
 #[derive(Debug)]
 pub enum Reached {
-    /// Up: both ends have proved who they are.
+    /// Up: both ends are authenticated.
     Up(Box<Link>),
-    /// It ended before the target's message 2; so many bytes came.
+    /// It ended before the target's message 2, with this many bytes received.
     First(Ended, usize),
-    /// It ended after message 2 and before the target's `Auth`; so many bytes came after it.
+    /// It ended between message 2 and the target's `Auth`, with this many bytes received after
+    /// message 2.
     Second(Ended, usize),
 }
 
-/// The payload of the target's message 2, and the shares of both ends. It is told nothing else.
+/// Returns the payload of the target's message 2 and both ends' shares, sending nothing after
+/// message 1.
 ///
 /// # Errors
-/// How it ended before.
+///
+/// The way the connection ended before that.
 pub async fn second_message(
     target: SocketAddr,
     rng: &mut Rng,
@@ -69,10 +72,11 @@ pub async fn second_message(
     Ok((payload, [x25519_public(&secret), theirs]))
 }
 
-/// Dials.
+/// Dials the target.
 ///
 /// # Errors
-/// When no connection can be made.
+///
+/// If the TCP connection fails.
 pub async fn dial(
     target: SocketAddr,
     plan: &Plan<'_>,
@@ -86,7 +90,7 @@ pub async fn dial(
     Ok(dial_over(stream, plan, rng, deadline, log).await)
 }
 
-/// The same over a connection that was made already.
+/// The same, over an existing connection.
 pub async fn dial_over(
     stream: TcpStream,
     plan: &Plan<'_>,
@@ -130,7 +134,7 @@ pub async fn dial_over(
     }
 }
 
-/// Message 1 as it is written.
+/// Returns the bytes to send as message 1.
 fn first_bytes(deviation: Option<Deviation>, message: &[u8]) -> Vec<u8> {
     match deviation {
         Some(Deviation::LengthZero) => vec![0, 0],
@@ -182,7 +186,7 @@ pub(super) struct Lists<'a> {
 }
 
 impl<'a> Lists<'a> {
-    /// The initiator's and the responder's.
+    /// Returns the initiator's list, then the responder's.
     fn in_order(self, own: Role) -> (&'a [u8], &'a [u8]) {
         match own {
             Role::Initiator => (self.own, self.peer),
@@ -191,12 +195,12 @@ impl<'a> Lists<'a> {
     }
 }
 
-/// Sends an end's first record, or what it sends instead.
+/// Sends our first record, or the deviation's replacement for it.
 pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>) {
     use Deviation as D;
     let is = |deviation| plan.deviation == Some(deviation);
     let ping = Frame::Ping(v1::Ping { nonce: 1 }).bytes();
-    // Bytes of the handshake message that went before.
+    // Size of our preceding handshake message.
     let handshake = match link.role {
         Role::Initiator => 2 + 32 + lists.own.len(),
         Role::Responder => 2 + 32 + lists.own.len() + TAG,
@@ -227,7 +231,7 @@ pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>
             link.send_plain(&auth[40..], "the second half of Auth").await;
         }
         Some(D::AuthPadded | D::AuthTooLong) => {
-            // A field 15 that nobody knows; its head has three bytes.
+            // Pad with the unknown field 15, whose header takes three bytes.
             let most = UNAUTHENTICATED_MAX + usize::from(is(D::AuthTooLong));
             let room = most - handshake - 2 - TAG - auth.len() - 3;
             let head = [0x7a, room as u8 | 0x80, (room >> 7) as u8];
@@ -250,7 +254,7 @@ pub(super) async fn send_auth(link: &mut Link, plan: &Plan<'_>, lists: Lists<'_>
             link.write(&record, "Auth's record under the other direction's key").await;
         }
         Some(D::Early) => {
-            // One write, so that the second record is there when the first is read.
+            // Use one write, so that the second record has arrived when the first is read.
             let both = [link.record(&auth), link.record(&ping)].concat();
             link.write(&both, "Auth's record and another").await;
         }
@@ -295,7 +299,7 @@ fn deviating_auth(link: &Link, plan: &Plan<'_>, lists: Lists<'_>) -> v1::Auth {
         _ => signed.sign(&seed),
     };
     if is(D::AuthIdentitySmallOrder) || is(D::AuthIdentityNotCanonical) {
-        // Holds for whoever lets the key pass: k·A is the identity whatever was signed.
+        // Verifies if the key is accepted, because k·A is the identity for any message.
         signature = any_signature_of_neutral(&seed);
     } else if is(D::AuthSignatureFlipped) {
         signature[17] ^= 1;
@@ -318,7 +322,7 @@ fn deviating_auth(link: &Link, plan: &Plan<'_>, lists: Lists<'_>) -> v1::Auth {
     auth
 }
 
-/// `R = S·B`: a signature by the neutral point over anything.
+/// Returns `R = S·B`, a signature by the neutral point that is valid for any message.
 pub(crate) fn any_signature_of_neutral(seed: &[u8; 32]) -> [u8; 64] {
     let key = ed25519_dalek::SigningKey::from_bytes(seed);
     let mut signature = [0; 64];

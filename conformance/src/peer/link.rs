@@ -1,4 +1,4 @@
-//! One connection to the target: bytes, records and frames with a deadline.
+//! A connection to the target: bytes, records and frames, with a deadline.
 
 use std::time::Duration;
 
@@ -12,14 +12,14 @@ use crate::stack::frame::{Frame, Frames};
 use crate::stack::noise::{Keys, Role, next_record};
 use crate::stack::v1;
 
-/// Why nothing more comes.
+/// The reason a read produced nothing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Ended {
     /// The target closed the connection.
     Closed,
-    /// Nothing came within the deadline; this decides nothing.
+    /// Nothing arrived within the deadline, which is inconclusive.
     TimedOut,
-    /// The target sent something that the documents do not allow.
+    /// The target sent something that the spec forbids.
     Broken(Refused),
 }
 
@@ -33,42 +33,42 @@ impl std::fmt::Display for Ended {
     }
 }
 
-/// What became of a link after something was sent on it.
+/// The state of a link after something was sent on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Seen {
-    /// It was closed, after `Bye` with this reason where there was one.
+    /// It was closed, with the reason of the `Bye` if there was one.
     Closed(Option<i32>),
     /// It answered the ping that followed.
     Alive,
-    /// Neither.
+    /// It neither closed nor answered.
     Nothing,
-    /// The target sent something that the documents do not allow.
+    /// The target sent something that the spec forbids.
     Broken(Refused),
 }
 
-/// A connection on which the suite plays one end.
+/// A connection on which the suite acts as one end.
 #[derive(Debug)]
 pub struct Link {
     stream: TcpStream,
     input: Vec<u8>,
-    /// Bytes received so far, as they travelled.
+    /// Total wire bytes received.
     pub received: usize,
-    /// How long one answer may take.
+    /// Timeout for one response.
     pub deadline: Duration,
-    /// Which end we are.
+    /// Our role.
     pub role: Role,
-    /// Set when the handshake is through.
+    /// Set once the handshake is complete.
     pub keys: Option<Keys>,
     /// The target's `Auth`.
     pub auth: Option<v1::Auth>,
     /// The target's handshake payload.
     pub peer_list: Vec<u8>,
-    /// Whether every byte is written by itself.
+    /// True to write each byte separately.
     pub each_byte: bool,
-    /// The longest plaintext of a record so far.
+    /// Length of the longest record plaintext so far.
     pub longest: usize,
     frames: Frames,
-    /// Frames that were passed over while another was waited for.
+    /// Frames that were skipped while waiting for another.
     pub passed_over: Vec<Frame>,
     pings: u64,
     pongs: u64,
@@ -76,7 +76,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Over a connection that was just made.
+    /// Wraps a new connection.
     #[must_use]
     pub fn new(stream: TcpStream, role: Role, deadline: Duration, log: Log) -> Self {
         Self {
@@ -98,8 +98,7 @@ impl Link {
         }
     }
 
-    /// Writes bytes as they are. A connection that is closed takes them in silence:
-    /// what counts is what is read afterwards.
+    /// Writes raw bytes. Errors on a closed connection are ignored; the next read reveals them.
     pub async fn write(&mut self, bytes: &[u8], what: &str) {
         self.log.add(Direction::Sent, what, bytes);
         self.put(bytes).await;
@@ -115,10 +114,11 @@ impl Link {
         }
     }
 
-    /// Writes bytes as they are, beside the transcript: for those who send much.
+    /// Writes raw bytes without logging them, for floods.
     ///
     /// # Errors
-    /// When the target has closed the connection.
+    ///
+    /// If the target has closed the connection.
     pub async fn write_now(&mut self, bytes: &[u8]) -> std::io::Result<()> {
         self.stream.write_all(bytes).await
     }
@@ -136,10 +136,11 @@ impl Link {
         }
     }
 
-    /// The next handshake message, without its length.
+    /// Reads the next handshake message, without its length prefix.
     ///
     /// # Errors
-    /// When none comes whole.
+    ///
+    /// If no complete message arrives.
     pub async fn read_message(&mut self) -> Result<Vec<u8>, Ended> {
         let until = Instant::now() + self.deadline;
         loop {
@@ -155,22 +156,24 @@ impl Link {
         }
     }
 
-    /// Waits for the connection's end; `TimedOut` when it does not come, and
-    /// `Ok` with the number of bytes when any came instead.
+    /// Waits for the connection to close. Returns `Ok` with the byte count if data arrives instead,
+    /// and `TimedOut` if nothing happens.
     ///
     /// # Errors
-    /// [`Ended::Closed`] is what one hopes for.
+    ///
+    /// [`Ended::Closed`] is the expected result.
     pub async fn read_end(&mut self) -> Result<usize, Ended> {
         let before = self.received - self.input.len();
         self.read_more(Instant::now() + self.deadline).await?;
         Ok(self.received - before)
     }
 
-    /// Nothing may come for a moment; what comes is `fault`. What follows has to show
-    /// that the target is there.
+    /// Checks that nothing arrives for a short time, reporting any data as `fault`. Later steps
+    /// must show that the target is alive.
     ///
     /// # Errors
-    /// When something comes, or the end.
+    ///
+    /// If data arrives or the connection closes.
     pub async fn stays_silent(&mut self, fault: Refused) -> Result<(), Ended> {
         const MOMENT: Duration = Duration::from_millis(200);
         if !self.input.is_empty() {
@@ -183,13 +186,13 @@ impl Link {
         }
     }
 
-    /// How many pings of the target were answered.
+    /// Returns the number of the target's pings that were answered.
     #[must_use]
     pub fn pings_answered(&self) -> u64 {
         self.pongs
     }
 
-    /// Reads records until the link has ended, and answers nothing.
+    /// Reads records until the link ends, without answering any.
     pub async fn to_end_unanswered(&mut self) -> Ended {
         let until = Instant::now() + self.deadline;
         loop {
@@ -199,7 +202,7 @@ impl Link {
         }
     }
 
-    /// Reads frames until the link has ended; they are kept.
+    /// Reads and keeps frames until the link ends.
     pub async fn to_end(&mut self) -> Ended {
         match self.expect(|_| None::<()>).await {
             Ok(()) => Ended::TimedOut,
@@ -215,7 +218,7 @@ impl Link {
         }
     }
 
-    /// A record of these bytes, not sent yet.
+    /// Encrypts bytes into a record without sending it.
     pub fn record(&mut self, plain: &[u8]) -> Vec<u8> {
         self.own_direction().seal(plain)
     }
@@ -227,7 +230,7 @@ impl Link {
         self.put(&record).await;
     }
 
-    /// Sends one frame in a record of its own, or in several where it is long.
+    /// Sends a frame in its own record, or in several if it is long.
     pub async fn send(&mut self, frame: &Frame) {
         for (at, chunk) in frame.bytes().chunks(16_384).enumerate() {
             let name = if at == 0 { frame.name().to_owned() } else { "continued".to_owned() };
@@ -235,10 +238,11 @@ impl Link {
         }
     }
 
-    /// The plaintext of the next record.
+    /// Reads the next record and returns its plaintext.
     ///
     /// # Errors
-    /// When none comes whole, or it does not open.
+    ///
+    /// If no complete record arrives, or it does not decrypt.
     pub async fn read_record(&mut self) -> Result<Vec<u8>, Ended> {
         self.read_record_until(Instant::now() + self.deadline).await
     }
@@ -277,10 +281,11 @@ impl Link {
         }
     }
 
-    /// The next frame that `pick` takes; others are passed over. Pings are answered.
+    /// Returns the next frame that `pick` accepts, setting others aside. Pings are answered.
     ///
     /// # Errors
-    /// When none comes.
+    ///
+    /// If no such frame arrives.
     pub async fn expect<T>(&mut self, pick: impl Fn(&Frame) -> Option<T>) -> Result<T, Ended> {
         if let Some(at) = self.passed_over.iter().position(|frame| pick(frame).is_some()) {
             let frame = self.passed_over.remove(at);
@@ -299,7 +304,8 @@ impl Link {
     /// Sends a `Ping` and waits for its `Pong`.
     ///
     /// # Errors
-    /// When none comes.
+    ///
+    /// If it does not arrive.
     pub async fn ping(&mut self) -> Result<(), Ended> {
         self.pings += 1;
         let nonce = 0x7e57_0000_0000_0000 | self.pings;
@@ -307,7 +313,7 @@ impl Link {
         self.expect(|frame| matches!(frame, Frame::Pong(p) if p.nonce == nonce).then_some(())).await
     }
 
-    /// Sends a ping and tells what became of the link.
+    /// Sends a ping and returns the link's state.
     pub async fn probe(&mut self) -> Seen {
         match self.ping().await {
             Ok(()) => Seen::Alive,
@@ -315,9 +321,9 @@ impl Link {
         }
     }
 
-    /// The same for a link that is to end. A `Pong` says nothing of the frames before
-    /// it, which another part of the target may still be judging; so a link counts as
-    /// going on only if it answers a second ping after the deadline.
+    /// The same, for a link that is expected to end. A `Pong` says nothing about earlier frames,
+    /// which another layer of the target may still be processing. So the link counts as alive only
+    /// if it answers a second ping after the deadline.
     pub async fn probe_end(&mut self) -> Seen {
         match self.probe().await {
             Seen::Alive => {}
@@ -341,18 +347,18 @@ impl Link {
         }
     }
 
-    /// Adds a remark to the transcript.
+    /// Adds a note to the transcript.
     pub fn note(&self, text: &str) {
         self.log.add(Direction::Note, text, &[]);
     }
 
-    /// How many bytes of frames came whose type is not known.
+    /// Returns the number of bytes received in frames of unknown type.
     #[must_use]
     pub fn unknown_bytes(&self) -> usize {
         self.frames.unknown_bytes()
     }
 
-    /// Noise's `h`.
+    /// Returns Noise's `h`.
     #[must_use]
     pub fn handshake_hash(&self) -> [u8; 64] {
         self.keys.as_ref().map_or([0; 64], |keys| keys.handshake_hash)

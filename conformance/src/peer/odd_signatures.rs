@@ -1,4 +1,4 @@
-//! Signatures and keys at the edges of Ed25519 that only some verifiers take (CNV-13 to CNV-16).
+//! Ed25519 edge-case signatures and keys that only some verifiers accept (CNV-13 to CNV-16).
 
 use curve25519_dalek::constants::{ED25519_BASEPOINT_POINT, EIGHT_TORSION};
 use curve25519_dalek::edwards::EdwardsPoint;
@@ -8,7 +8,7 @@ use sha2::{Digest, Sha512};
 
 use crate::stack::crypto::label;
 
-/// The neutral point as everybody writes it.
+/// The canonical encoding of the neutral point.
 pub(crate) const NEUTRAL: [u8; 32] = {
     let mut bytes = [0; 32];
     bytes[0] = 1;
@@ -23,14 +23,15 @@ pub(crate) const NEUTRAL_OVER_P: [u8; 32] = {
     bytes
 };
 
-/// The point with `y = 3`, of large order, whose `y` is written as `p + 3`.
+/// The large-order point with `y = 3`, encoded non-canonically as `p + 3`.
 pub(crate) const LARGE_OVER_P: [u8; 32] = {
     let mut bytes = NEUTRAL_OVER_P;
     bytes[0] = 0xf0;
     bytes
 };
 
-/// A signature whose `R` is the neutral point, written like this: `S = k·a`, so `S·B = R + k·A`.
+/// Returns a signature whose `R` is the neutral point, encoded as `r`: `S = k·a`, so
+/// `S·B = R + k·A`.
 pub(crate) fn sign_neutral_r(
     seed: &[u8; 32],
     purpose: &str,
@@ -42,7 +43,8 @@ pub(crate) fn sign_neutral_r(
     joined(r, k * key.to_scalar())
 }
 
-/// A signature that holds only with the cofactor: a point of order 8 is added to its `R`.
+/// Returns a signature that passes only cofactored verification: a point of order 8 is added to its
+/// `R`.
 pub(crate) fn sign_cofactored(seed: &[u8; 32], purpose: &str, parts: &[&[u8]]) -> [u8; 64] {
     let key = SigningKey::from_bytes(seed);
     let secret = nonce(seed, 0);
@@ -51,20 +53,20 @@ pub(crate) fn sign_cofactored(seed: &[u8; 32], purpose: &str, parts: &[&[u8]]) -
     joined(r, secret + k * key.to_scalar())
 }
 
-/// A key that is the sum of the seed's point and one of order 8.
+/// Returns a mixed-order key: the seed's point plus one of order 8.
 pub(crate) fn mixed_key(seed: &[u8; 32]) -> [u8; 32] {
     mixed(&SigningKey::from_bytes(seed)).compress().to_bytes()
 }
 
-/// A signature by [`mixed_key`] for which `S·B = R + k·A` holds without the cofactor: the small
-/// part of `R` takes away that of `k·A`.
+/// Returns a signature by [`mixed_key`] that satisfies the cofactorless `S·B = R + k·A`: the
+/// torsion component of `R` cancels that of `k·A`.
 pub(crate) fn sign_mixed(seed: &[u8; 32], purpose: &str, parts: &[&[u8]]) -> [u8; 64] {
     let key = SigningKey::from_bytes(seed);
     let public = mixed_key(seed);
-    // One try in eight fits; the limit is never reached.
+    // One attempt in eight succeeds, so the limit is never reached.
     for count in 0..=u16::MAX {
         let secret = nonce(seed, count);
-        // R has −1 times the small part, so k has to be 1 modulo 8.
+        // R has −1 times the torsion component, so k must be 1 modulo 8.
         let r = (ED25519_BASEPOINT_POINT * secret - EIGHT_TORSION[1]).compress().to_bytes();
         let k = challenge(&r, &public, purpose, parts);
         if k.as_bytes()[0] & 7 == 1 {

@@ -1,43 +1,43 @@
-//! Everything that went over the wire in one case.
+//! The transcript of one case's wire traffic.
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use data_encoding::HEXLOWER;
 
-/// So many lines are kept with all their bytes; floods need no more.
+/// Number of lines kept with all their bytes; floods need no more.
 const LINES_WHOLE: usize = 1000;
-/// So many are kept at all.
+/// Maximum number of lines.
 const LINES_MAX: usize = 5000;
-/// Most bytes of a line after the first thousand.
+/// Maximum bytes per line after the first thousand lines.
 const BYTES_LATER: usize = 256;
 
-/// Which way bytes went.
+/// The direction of a transcript entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Direction {
     /// From the suite.
     Sent,
     /// From the target.
     Received,
-    /// A remark; no bytes.
+    /// A note, without bytes.
     Note,
 }
 
 /// One line of a transcript.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// Since the case began.
+    /// Time since the case started.
     pub at: Duration,
-    /// Which way.
+    /// The direction.
     pub direction: Direction,
-    /// What it is, as far as the suite can tell.
+    /// A description, as far as the suite can tell.
     pub what: String,
-    /// The bytes: of a handshake message as they travel, of a frame in clear.
+    /// The bytes: as on the wire for a handshake message, and decrypted for a frame.
     pub bytes: Vec<u8>,
 }
 
 impl Entry {
-    /// One line of text; long bytes are cut in the middle.
+    /// Formats the entry as one line, eliding the middle of long data.
     #[must_use]
     pub fn line(&self) -> String {
         const MOST: usize = 48;
@@ -86,7 +86,7 @@ impl Log {
         entries.push(Entry { at, direction, what: what.into(), bytes: bytes.to_vec() });
     }
 
-    /// All lines so far.
+    /// Returns all lines so far.
     #[must_use]
     pub fn entries(&self) -> Vec<Entry> {
         self.entries.lock().unwrap_or_else(PoisonError::into_inner).clone()

@@ -1,4 +1,4 @@
-//! One self-contained page for people: what was asked, what came back, byte by byte.
+//! A self-contained HTML report that shows requests and responses byte by byte.
 
 use std::fmt::Write as _;
 
@@ -9,19 +9,19 @@ use crate::runner::{Outcome, Report};
 use crate::spec;
 use crate::verdict::Verdict;
 
-/// How much of a transcript is shown.
+/// Limits on how much of a transcript is shown.
 struct Bounds {
     entries: usize,
     lines: usize,
     lines_per_field: usize,
 }
 
-/// Where something has to be looked at.
+/// Limits for cases that need attention.
 const WHOLE: Bounds = Bounds { entries: 120, lines: 200, lines_per_field: 40 };
-/// Where it has not.
+/// Limits for all other cases.
 const SHORT: Bounds = Bounds { entries: 8, lines: 18, lines_per_field: 2 };
 
-/// The page.
+/// Renders the page.
 #[must_use]
 pub fn html(report: &Report) -> String {
     let claim = Claim::of(report);
@@ -89,7 +89,7 @@ fn paragraphs(page: &mut String, texts: &[String]) {
     }
 }
 
-/// Radio buttons that hide rows by CSS alone: the page has no script.
+/// Adds radio buttons that filter rows with CSS only, as the page has no script.
 fn filters(page: &mut String, report: &Report) {
     let count = |pick: fn(&Outcome) -> bool| report.outcomes.iter().filter(|o| pick(o)).count();
     let rows = [
@@ -179,7 +179,7 @@ fn case(page: &mut String, report: &Report, outcome: &Outcome) {
     );
 }
 
-/// A sentence of a document: its code and links, and nothing else of Markdown.
+/// Converts a requirement's text to HTML, handling only Markdown code spans and links.
 fn prose(sentence: &str) -> String {
     let mut text = String::new();
     for (at, piece) in sentence.split('`').enumerate() {
@@ -187,7 +187,7 @@ fn prose(sentence: &str) -> String {
         if at % 2 == 1 {
             text += &format!("<code>{piece}</code>");
         } else {
-            // A link keeps its words.
+            // Keep only a link's text.
             let mut rest = piece.as_str();
             while let Some((before, after)) = rest.split_once("](") {
                 text += &before.replacen('[', "", 1);
@@ -235,7 +235,7 @@ fn timeline(page: &mut String, transcript: &[Entry], bounds: &Bounds) {
     page.push_str("</ol>\n");
 }
 
-/// Eight bytes on a line, the field's name beside its first bytes.
+/// Writes eight bytes per line, with each field's name next to its first bytes.
 fn hexdump(page: &mut String, parts: &[Part], bytes: &[u8], bounds: &Bounds) {
     let mut lines = 0;
     for part in parts {

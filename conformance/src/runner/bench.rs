@@ -1,4 +1,4 @@
-//! Which case runs when, and against which of the targets.
+//! Schedules cases onto targets.
 
 use std::net::SocketAddr;
 use std::sync::{Arc, PoisonError};
@@ -15,29 +15,29 @@ use crate::peer::CASE_LOG;
 use crate::target::Program;
 use crate::verdict::Verdict;
 
-/// How many cases share a target: below the eight connections that one address may have before
-/// it is authenticated (LIM-02), since some of them are left half open.
+/// Number of cases that share a target. It is below the limit of eight unauthenticated connections
+/// per address (LIM-02), because cases leave some half open.
 const SHARED_AT_ONCE: usize = 4;
-/// After this a case that does not end is given up.
+/// Timeout for a case.
 const CASE_MAX: Duration = Duration::from_secs(90);
-/// The same for those that are slow.
+/// Timeout for a slow case.
 const SLOW_MAX: Duration = Duration::from_secs(900);
 
-/// What all cases of a run share.
+/// State shared by all cases of a run.
 #[derive(Debug)]
 pub(super) struct Bench {
     targets: Vec<SocketAddr>,
-    /// Numbers of the targets at which no case plays contacts.
+    /// Indices of the targets at which no case is acting as contacts.
     free: std::sync::Mutex<Vec<usize>>,
-    /// As many as are free.
+    /// One permit per free target.
     contacts: Semaphore,
     shared: Semaphore,
-    /// Cases with a target of their own: as many as there are targets.
+    /// Limits cases with their own target to the number of shared targets.
     apart: Semaphore,
-    /// Starts more targets.
+    /// Launcher for more targets.
     program: Option<Arc<Program>>,
     deadline: Duration,
-    /// What the target claims to know that does not exist.
+    /// Anything nonexistent that the target claims to support.
     invented: Option<String>,
     options: Options,
 }
@@ -73,9 +73,9 @@ impl Bench {
         let alone = |case: &Case| case.company == Company::Alone;
         let mut outcomes = Vec::new();
         let mut number = 0;
-        // Whatever wants calm is alone in its group.
+        // Each serial case forms its own group.
         for group in chosen.chunk_by(|one, next| !calm(one) && !calm(next)) {
-            // Whatever wants a target alone comes last, when nobody is there any more.
+            // Cases that need an exclusive target run last, once the others are done.
             let mut group = group.to_vec();
             group.sort_by_key(alone);
             for together in group.chunk_by(|one, next| alone(one) == alone(next)) {
@@ -95,7 +95,7 @@ impl Bench {
         outcomes
     }
 
-    /// Waits until there is room for a case, and runs it.
+    /// Waits for a slot, then runs the case.
     async fn placed(&self, number: usize, case: Case) -> Outcome {
         match case.company {
             Company::Shared => {
@@ -145,7 +145,7 @@ impl Bench {
     }
 }
 
-/// Gives a target back, also where the case panics.
+/// Releases a target on drop, even if the case panics.
 struct Back<'a> {
     free: &'a std::sync::Mutex<Vec<usize>>,
     at: usize,

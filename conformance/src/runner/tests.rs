@@ -1,4 +1,4 @@
-//! What a run makes of verdicts.
+//! Tests of how a run interprets verdicts.
 
 use super::*;
 

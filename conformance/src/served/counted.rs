@@ -1,4 +1,4 @@
-//! Connections of a served relay, counted.
+//! Counts a mock relay's connections.
 
 use std::io;
 use std::pin::Pin;
@@ -12,12 +12,12 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_stream::{Stream, StreamExt, wrappers::TcpListenerStream};
 use tonic::transport::server::Connected;
 
-/// An end that is on its way may come after the beginning of what follows it, and late on a busy
-/// machine: connections count together when all are there at each of so many looks.
+/// A close may arrive after the connection that replaces it, especially on a busy host. So
+/// connections count as concurrent only if all are present in this many consecutive samples.
 const LOOKS: u32 = 4;
 const BETWEEN: Duration = Duration::from_millis(400);
 
-/// How many there are, and were at most at a time.
+/// The current and the peak number of connections.
 #[derive(Debug, Clone, Default)]
 pub struct Connections(Arc<Counts>);
 
@@ -28,13 +28,13 @@ struct Counts {
 }
 
 impl Connections {
-    /// At this moment.
+    /// Returns the current number.
     #[must_use]
     pub fn now(&self) -> usize {
         self.0.now.load(Ordering::SeqCst)
     }
 
-    /// At most at a time, so far; told when the last beginning has been counted.
+    /// Returns the peak number, after waiting for the latest connection to be sampled.
     pub async fn most(&self) -> usize {
         tokio::time::sleep((LOOKS + 1) * BETWEEN).await;
         self.0.most.load(Ordering::SeqCst)
@@ -66,7 +66,7 @@ impl Connections {
     }
 }
 
-/// One of them.
+/// A counted connection.
 #[derive(Debug)]
 pub(super) struct Connection<S> {
     stream: S,

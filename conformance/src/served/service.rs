@@ -1,4 +1,4 @@
-//! The calls of a served relay (`spec/relay.md`).
+//! The gRPC service of the mock relay (`spec/relay.md`).
 
 use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -15,7 +15,7 @@ use crate::stack::relay::{Info, PullProof, receipt_bytes};
 use crate::stack::v1::relay_service_server::RelayService;
 use crate::stack::v1::{self, pull_request, pull_response, storage_receipt};
 
-/// Shares everything with the value that the case holds.
+/// Shares all state with the handle that the case holds.
 #[derive(Debug, Clone)]
 pub(super) struct Service(pub(super) Arc<Shared>);
 
@@ -61,7 +61,7 @@ impl Service {
         }
     }
 
-    /// One stream of an owner; it ends with the channel.
+    /// Serves one pull stream until its channel closes.
     async fn pulling(
         self,
         mut requests: Streaming<v1::PullRequest>,
@@ -128,7 +128,7 @@ impl Service {
         }
     }
 
-    /// Waits until the state has something.
+    /// Waits until `look` finds a value in the state.
     async fn when<T>(&self, look: impl Fn(&super::State) -> Option<T>) -> T {
         loop {
             let more = self.0.more.notified();

@@ -1,4 +1,4 @@
-//! TLS of a served relay, with certificates that are good and others.
+//! TLS for the mock relay, with valid and invalid certificates.
 
 use std::io;
 use std::sync::Arc;
@@ -25,15 +25,16 @@ use crate::peer::Direction;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
-/// An authority that signs certificates. All have one name, and each has a key of its own.
+/// A certificate authority. All have the same name, but each has its own key.
 #[derive(Debug)]
 pub struct Signer(CertifiedIssuer<'static, KeyPair>);
 
 impl Signer {
-    /// A new one.
+    /// Generates a new authority.
     ///
     /// # Errors
-    /// When no key can be made.
+    ///
+    /// If key generation fails.
     pub fn new() -> io::Result<Self> {
         let mut params = CertificateParams::default();
         params.distinguished_name.push(DnType::CommonName, "torTalk conformance suite");
@@ -43,23 +44,25 @@ impl Signer {
         CertifiedIssuer::self_signed(params, key).map(Self).map_err(io::Error::other)
     }
 
-    /// Its own certificate, for those who are to trust it.
+    /// Returns its root certificate, for clients that should trust it.
     #[must_use]
     pub fn pem(&self) -> String {
         self.0.pem()
     }
 
-    /// A certificate for a host: from yesterday until tomorrow.
+    /// Issues a certificate for a host, valid from yesterday until tomorrow.
     ///
     /// # Errors
-    /// When it cannot be made.
+    ///
+    /// If it cannot be generated.
     pub fn certify(&self, host: &str) -> io::Result<Certificate> {
         self.certify_at(host, SystemTime::now())
     }
 
-    /// The same, and it ended yesterday.
+    /// The same, but expired yesterday.
     ///
     /// # Errors
+    ///
     /// As [`Self::certify`].
     pub fn certify_ended(&self, host: &str) -> io::Result<Certificate> {
         self.certify_at(host, SystemTime::now() - 2 * DAY)
@@ -86,12 +89,13 @@ impl Signer {
     }
 }
 
-/// What a relay shows, and the key behind it.
+/// A relay's certificate and private key.
 #[derive(Debug)]
 pub struct Certificate(Arc<ServerConfig>);
 
 impl Certificate {
-    /// The connections on which the target speaks inside of TLS. The others are calls, too.
+    /// Yields the connections on which the target sends data inside TLS. The others are recorded as
+    /// calls too.
     pub(super) fn accept(
         self,
         listener: TcpListener,
@@ -103,12 +107,12 @@ impl Certificate {
             loop {
                 let stream = tokio::select! {
                     accepted = listener.accept() => accepted.map(|(stream, _)| stream),
-                    // Nobody serves any more.
+                    // The server has stopped.
                     () = sender.closed() => return,
                 };
                 let (config, shared) = (Arc::clone(&self.0), Arc::clone(&shared));
                 let (sender, connections) = (sender.clone(), connections.clone());
-                // One that is slow keeps no other waiting.
+                // A slow handshake must not block others.
                 tokio::spawn(async move {
                     let secured = secure(stream.ok()?, config, &shared).await?;
                     sender.send(Ok(connections.count(secured))).await.ok()
@@ -128,8 +132,8 @@ async fn secure(
     let hello = match LazyConfigAcceptor::new(Acceptor::default(), stream).await {
         Ok(hello) => hello,
         Err(error) => {
-            // Whoever closes without a ClientHello has not seen the certificate; whoever says
-            // something else says it for all to read.
+            // A client that closes without a ClientHello has not seen the certificate; one that
+            // sends anything else has spoken in the clear.
             if error.kind() == io::ErrorKind::InvalidData {
                 shared.add(Call::Tls { spoke: true }, &[]);
             }
@@ -138,7 +142,7 @@ async fn secure(
     };
     let mut secured = hello.into_stream(config).await;
     let spoke = match &mut secured {
-        // Some judge the certificate when the handshake is over.
+        // Some clients check the certificate only after the handshake.
         Ok(stream) => stream.fill_buf().await.is_ok_and(|bytes| !bytes.is_empty()),
         Err(error) => {
             shared.log.add(Direction::Note, format!("{}: {error}", shared.name), &[]);

@@ -4,9 +4,10 @@ use prost::Message;
 
 use super::{Taken, decode, rule, v1};
 
-/// Reads a datagram by DSC-02 to DSC-04.
+/// Parses a datagram according to DSC-02 to DSC-04.
 ///
 /// # Errors
+///
 /// `decode` or `rule`.
 pub fn read(datagram: &[u8]) -> Taken<v1::Beacon> {
     if datagram.len() > 64 {

@@ -1,9 +1,9 @@
-//! Bodies of messages (`spec/seal.md` section 1 and 5).
+//! Message bodies (`spec/seal.md` sections 1 and 5).
 
 use super::bytes::{Reader, bytes16, join};
 use super::{Taken, decode, rule};
 
-/// The types of bodies that version 1 knows.
+/// The body types of version 1.
 #[allow(missing_docs)] // named as registry.md names them
 pub mod kind {
     pub const TEXT: u16 = 1;
@@ -14,27 +14,27 @@ pub mod kind {
     pub const RESEND_REQUEST: u16 = 6;
 }
 
-/// One line of a receipt.
+/// One entry of a receipt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReceiptEntry {
-    /// Which message.
+    /// The confirmed message.
     pub message_id: [u8; 32],
-    /// Of which words.
+    /// The hash of its signed bytes.
     pub signed_hash: [u8; 32],
     /// 1 delivered, 2 read.
     pub kind: u8,
 }
 
-/// What a body says.
+/// A parsed message body.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Body {
-    /// Words.
+    /// A text.
     Text(String),
-    /// What arrived.
+    /// A receipt for one or more messages.
     Receipt(Vec<ReceiptEntry>),
-    /// Asks to be a contact; the card is not read here.
+    /// A contact request. The card is not parsed here.
     ContactRequest {
-        /// What is said with it.
+        /// The accompanying text.
         text: String,
         /// The card's bytes.
         card: Vec<u8>,
@@ -48,24 +48,25 @@ pub enum Body {
     },
     /// A newer card's bytes.
     Card(Vec<u8>),
-    /// Asks for what is missing.
+    /// Requests missing messages.
     ResendRequest {
-        /// Of which chain.
+        /// The chain.
         chain_id: [u8; 8],
-        /// The first number.
+        /// The first counter.
         from: u64,
-        /// The last number.
+        /// The last counter.
         to: u64,
     },
-    /// Of a later version.
+    /// A type from a later version.
     Unknown,
 }
 
 impl Body {
-    /// Reads a body by its type.
+    /// Parses a body of the given type.
     ///
     /// # Errors
-    /// `decode` or `rule`, by SEA-28 and SEA-30 to SEA-35.
+    ///
+    /// `decode` or `rule`, according to SEA-28 and SEA-30 to SEA-35.
     pub fn read(kind: u16, bytes: &[u8]) -> Taken<Self> {
         let text = |bytes: &[u8]| {
             String::from_utf8(bytes.to_vec()).map_err(|_| decode("SEA-30, SEA-33: not UTF-8"))
@@ -122,13 +123,13 @@ impl Body {
     }
 }
 
-/// Whether a body of this type is part of the conversation.
+/// Returns true if a body of this type is part of the conversation.
 #[must_use]
 pub fn visible(kind: u16) -> bool {
     !(kind::RECEIPT..=kind::RESEND_REQUEST).contains(&kind)
 }
 
-/// Whether a recipient confirms it, as the table of section 1 says.
+/// Returns true if a recipient confirms this type, according to the table in section 1.
 #[must_use]
 pub fn confirmed(kind: u16) -> bool {
     match kind {
@@ -138,7 +139,7 @@ pub fn confirmed(kind: u16) -> bool {
     }
 }
 
-/// The bytes of a receipt.
+/// Encodes a receipt.
 #[must_use]
 pub fn receipt(entries: &[ReceiptEntry]) -> Vec<u8> {
     let mut bytes = (entries.len() as u16).to_be_bytes().to_vec();
@@ -150,19 +151,19 @@ pub fn receipt(entries: &[ReceiptEntry]) -> Vec<u8> {
     bytes
 }
 
-/// The bytes of a contact request.
+/// Encodes a contact request.
 #[must_use]
 pub fn contact_request(text: &[u8], card: &[u8]) -> Vec<u8> {
     join(&[&bytes16(text), card])
 }
 
-/// The bytes of an accept.
+/// Encodes a contact accept.
 #[must_use]
 pub fn contact_accept(request: [u8; 32], card: &[u8]) -> Vec<u8> {
     join(&[&request, card])
 }
 
-/// The bytes of a resend request.
+/// Encodes a resend request.
 #[must_use]
 pub fn resend_request(chain_id: [u8; 8], from: u64, to: u64) -> Vec<u8> {
     join(&[&chain_id, &from.to_be_bytes(), &to.to_be_bytes()])

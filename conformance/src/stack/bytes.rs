@@ -1,8 +1,8 @@
-//! Reading and writing drawn layouts (CNV-02 to CNV-05).
+//! Reading and writing the spec's byte layouts (CNV-02 to CNV-05).
 
 use super::{Taken, decode};
 
-/// Reads a layout from its front.
+/// A cursor for parsing a layout.
 #[derive(Debug, Clone)]
 pub struct Reader<'a> {
     rest: &'a [u8],
@@ -10,16 +10,17 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Begins at the first byte.
+    /// Creates a reader at the first byte.
     #[must_use]
     pub fn new(bytes: &'a [u8]) -> Self {
         Self { rest: bytes, whole: bytes.len() }
     }
 
-    /// The next `length` bytes.
+    /// Reads `length` bytes.
     ///
     /// # Errors
-    /// `decode` when there are fewer.
+    ///
+    /// `decode` if fewer remain.
     pub fn take(&mut self, length: usize) -> Taken<&'a [u8]> {
         let (head, rest) =
             self.rest.split_at_checked(length).ok_or_else(|| decode("unexpected end of input"))?;
@@ -27,50 +28,56 @@ impl<'a> Reader<'a> {
         Ok(head)
     }
 
-    /// The next `N` bytes.
+    /// Reads `N` bytes.
     ///
     /// # Errors
-    /// `decode` when there are fewer.
+    ///
+    /// `decode` if fewer remain.
     pub fn array<const N: usize>(&mut self) -> Taken<[u8; N]> {
         Ok(self.take(N)?.try_into().expect("just taken with this length"))
     }
 
-    /// A `u8`.
+    /// Reads a `u8`.
     ///
     /// # Errors
-    /// `decode` when the bytes end before.
+    ///
+    /// `decode` if the input ends early.
     pub fn u8(&mut self) -> Taken<u8> {
         Ok(self.array::<1>()?[0])
     }
 
-    /// A `u16`.
+    /// Reads a `u16`.
     ///
     /// # Errors
-    /// `decode` when the bytes end before.
+    ///
+    /// `decode` if the input ends early.
     pub fn u16(&mut self) -> Taken<u16> {
         self.array().map(u16::from_be_bytes)
     }
 
-    /// A `u32`.
+    /// Reads a `u32`.
     ///
     /// # Errors
-    /// `decode` when the bytes end before.
+    ///
+    /// `decode` if the input ends early.
     pub fn u32(&mut self) -> Taken<u32> {
         self.array().map(u32::from_be_bytes)
     }
 
-    /// A `u64`.
+    /// Reads a `u64`.
     ///
     /// # Errors
-    /// `decode` when the bytes end before.
+    ///
+    /// `decode` if the input ends early.
     pub fn u64(&mut self) -> Taken<u64> {
         self.array().map(u64::from_be_bytes)
     }
 
-    /// A length or count with its limit, judged before anything follows it.
+    /// Checks a length or count against its limit, before its data is read.
     ///
     /// # Errors
-    /// `decode` when it is above `most`.
+    ///
+    /// `decode` if it exceeds `most`.
     pub fn bounded(value: usize, most: usize) -> Taken<usize> {
         if value > most {
             return Err(decode("a length or count is over its limit"));
@@ -78,33 +85,35 @@ impl<'a> Reader<'a> {
         Ok(value)
     }
 
-    /// What was not read yet; it counts as read.
+    /// Consumes and returns the remaining bytes.
     pub fn rest(&mut self) -> &'a [u8] {
         std::mem::take(&mut self.rest)
     }
 
-    /// How many bytes were read.
+    /// Returns the number of bytes read.
     #[must_use]
     pub fn offset(&self) -> usize {
         self.whole - self.rest.len()
     }
 
-    /// Nothing may follow.
+    /// Checks that all input was consumed.
     ///
     /// # Errors
-    /// `decode` when something does.
+    ///
+    /// `decode` if there are trailing bytes.
     pub fn end(&self) -> Taken<()> {
         if self.rest.is_empty() { Ok(()) } else { Err(decode("trailing bytes")) }
     }
 }
 
-/// Puts parts one after the other.
+/// Concatenates byte strings.
 #[must_use]
 pub fn join(parts: &[&[u8]]) -> Vec<u8> {
     parts.concat()
 }
 
-/// `bytes8(x)`; a longer `x` gives a length that is cut, which is the caller's fault to make.
+/// Encodes `bytes8(x)`. If `x` is too long the length is truncated, which lets callers build
+/// invalid input.
 #[must_use]
 pub fn bytes8(x: &[u8]) -> Vec<u8> {
     join(&[&[x.len() as u8], x])

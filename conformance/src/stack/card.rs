@@ -6,14 +6,14 @@ use super::proofs::verify_owner;
 use super::relay::RelayEntry;
 use super::{Taken, decode, rule};
 
-/// Most bytes of a card.
+/// Maximum size of a card.
 pub const CARD_MAX: usize = 8128;
-/// Longest window of a sealing key.
+/// Maximum validity period of a sealing key.
 pub const WINDOW_MAX_MS: u64 = 28 * 24 * super::envelope::HOUR_MS;
 
 /// A sealing key in a card.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct SealingEntry {
     pub device_id: [u8; 8],
     pub not_before: u64,
@@ -23,7 +23,7 @@ pub struct SealingEntry {
 
 /// A mailbox in a card.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct MailboxEntry {
     pub kind: u8,
     pub device_id: [u8; 8],
@@ -33,16 +33,16 @@ pub struct MailboxEntry {
 
 /// An onion service in a contact card.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct OnionEntry {
     pub onion: [u8; 32],
     pub port: u16,
     pub client_auth: [u8; 32],
 }
 
-/// What only contacts see.
+/// The part of a card that only contacts see.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct ContactPart {
     pub deposit_key: [u8; 32],
     pub read_key: [u8; 32],
@@ -50,10 +50,10 @@ pub struct ContactPart {
     pub onion: Option<OnionEntry>,
 }
 
-/// A card's fields, right or wrong. `contact` is written wherever it is there,
-/// whatever `kind` says.
+/// A card's fields, valid or not. `contact` is encoded whenever it is present, regardless of
+/// `kind`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct Card {
     pub layout: u8,
     pub kind: u8,
@@ -69,7 +69,7 @@ pub struct Card {
 }
 
 impl Card {
-    /// The bytes before the signature.
+    /// Encodes the bytes before the signature.
     #[must_use]
     pub fn unsigned(&self) -> Vec<u8> {
         let mut bytes = join(&[
@@ -113,7 +113,7 @@ impl Card {
         bytes
     }
 
-    /// All bytes, signed by the identity's seed.
+    /// Encodes the card and signs it with the identity's seed.
     #[must_use]
     pub fn signed(&self, seed: &[u8; 32]) -> Vec<u8> {
         let bytes = self.unsigned();
@@ -121,9 +121,10 @@ impl Card {
         join(&[&bytes, &signature])
     }
 
-    /// Reads by section 6.2, in its order.
+    /// Parses and verifies a card according to section 6.2, in that order.
     ///
     /// # Errors
+    ///
     /// `decode`, `rule` or `signature`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let (card, signed, signature) = Self::read_layout(bytes)?;
@@ -216,7 +217,7 @@ impl Card {
         Ok(())
     }
 
-    /// The sealing key to be used at a time in the owner's clock (IDN-48).
+    /// Returns the sealing key to use at a time on the owner's clock (IDN-48).
     #[must_use]
     pub fn sealing_at(&self, now: u64) -> Option<&SealingEntry> {
         let mut best: Option<&SealingEntry> = None;
@@ -228,7 +229,7 @@ impl Card {
         best
     }
 
-    /// The first mailbox of a kind: 0 intro, 1 contact.
+    /// Returns the first mailbox of a kind: 0 intro, 1 contact.
     #[must_use]
     pub fn mailbox(&self, kind: u8) -> Option<[u8; 32]> {
         self.mailboxes.iter().find(|entry| entry.kind == kind).map(|entry| entry.mailbox)

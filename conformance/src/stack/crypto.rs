@@ -1,4 +1,4 @@
-//! Hashes, signatures and ciphers as `spec/README.md` names them.
+//! The hashes, signatures and ciphers that `spec/README.md` specifies.
 
 use blake2::digest::{Digest, KeyInit, Mac, consts::U32};
 use blake2::{Blake2b256, Blake2b512, Blake2bMac};
@@ -9,7 +9,7 @@ use orion::hazardous::stream::xchacha20::Nonce as XNonce;
 
 use super::{Taken, rule, sealed, unsigned};
 
-/// `"tortalk/v1/<use>"` and a zero byte (CNV-07).
+/// Returns `"tortalk/v1/<use>"` followed by a zero byte (CNV-07).
 #[must_use]
 pub fn label(purpose: &str) -> Vec<u8> {
     let mut label = b"tortalk/v1/".to_vec();
@@ -28,7 +28,7 @@ pub fn blake2b_256(parts: &[&[u8]]) -> [u8; 32] {
     hash.finalize().into()
 }
 
-/// BLAKE2b with 64 bytes, which Noise uses.
+/// BLAKE2b-512, as used by Noise.
 #[must_use]
 pub fn blake2b_512(parts: &[&[u8]]) -> [u8; 64] {
     let mut hash = Blake2b512::new();
@@ -55,7 +55,7 @@ pub fn keyed(key: &[u8; 32], parts: &[&[u8]]) -> [u8; 32] {
     mac.finalize().into_bytes().into()
 }
 
-/// The public key of an Ed25519 seed.
+/// Returns the public key of an Ed25519 seed.
 #[must_use]
 pub fn public(seed: &[u8; 32]) -> [u8; 32] {
     SigningKey::from_bytes(seed).verifying_key().to_bytes()
@@ -77,7 +77,7 @@ const P: [u8; 32] = {
     p
 };
 
-/// Whether 32 little-endian bytes, the highest bit left out, are below `2^255 − 19`.
+/// Returns true if 32 little-endian bytes, ignoring the top bit, are below `2^255 − 19`.
 #[must_use]
 pub fn below_p(bytes: &[u8; 32]) -> bool {
     let mut big = *bytes;
@@ -86,26 +86,28 @@ pub fn below_p(bytes: &[u8; 32]) -> bool {
     big < P
 }
 
-/// A public key that CNV-10 and CNV-11 allow.
+/// Parses a public key that CNV-10 and CNV-11 allow.
 ///
 /// # Errors
-/// `rule` for every other.
+///
+/// `rule` for any other key.
 pub fn valid_key(bytes: &[u8; 32]) -> Taken<VerifyingKey> {
     if !below_p(bytes) {
         return Err(rule("CNV-10: the key is not canonical"));
     }
     let key = VerifyingKey::from_bytes(bytes).map_err(|_| rule("CNV-10: not a curve point"))?;
-    // Where x is 0 the point has small order, so the sign bit needs no look of its own.
+    // Points with x = 0 have small order, so the sign bit needs no separate check.
     if key.is_weak() {
         return Err(rule("CNV-11: the key has small order"));
     }
     Ok(key)
 }
 
-/// Verifies by CNV-10 to CNV-16.
+/// Verifies a signature according to CNV-10 to CNV-16.
 ///
 /// # Errors
-/// `signature` when the signature, or the key in this place, does not hold.
+///
+/// `signature` if the signature or the key is invalid.
 pub fn verify(key: &[u8; 32], purpose: &str, parts: &[&[u8]], signature: &[u8; 64]) -> Taken<()> {
     let fault = unsigned("CNV-10 to CNV-15: invalid signature");
     let key = valid_key(key).map_err(|_| fault)?;
@@ -118,19 +120,19 @@ pub fn verify(key: &[u8; 32], purpose: &str, parts: &[&[u8]], signature: &[u8; 6
     key.verify_strict(&message, &Signature::from_bytes(signature)).map_err(|_| fault)
 }
 
-/// X25519, also where the result is zeros.
+/// X25519, without rejecting an all-zero result.
 #[must_use]
 pub fn x25519(secret: &[u8; 32], share: &[u8; 32]) -> [u8; 32] {
     x25519_dalek::x25519(*secret, *share)
 }
 
-/// The share of a secret.
+/// Returns the public share of a secret.
 #[must_use]
 pub fn x25519_public(secret: &[u8; 32]) -> [u8; 32] {
     x25519_dalek::x25519(*secret, x25519_dalek::X25519_BASEPOINT_BYTES)
 }
 
-/// ChaCha20-Poly1305: ciphertext and tag.
+/// Encrypts with ChaCha20-Poly1305, returning ciphertext and tag.
 #[must_use]
 pub fn aead_seal(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], plain: &[u8]) -> Vec<u8> {
     let mut out = vec![0; plain.len() + 16];
@@ -146,10 +148,11 @@ pub fn aead_seal(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], plain: &[u8]) -> 
     out
 }
 
-/// Opens what [`aead_seal`] made.
+/// Decrypts the output of [`aead_seal`].
 ///
 /// # Errors
-/// `seal` when it does not open.
+///
+/// `seal` if authentication fails.
 pub fn aead_open(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], sealed_: &[u8]) -> Taken<Vec<u8>> {
     let fault = sealed("the tag does not match");
     let mut out = vec![0; sealed_.len().checked_sub(16).ok_or(fault)?];
@@ -160,7 +163,7 @@ pub fn aead_open(key: &[u8; 32], nonce: &[u8; 12], aad: &[u8], sealed_: &[u8]) -
     Ok(out)
 }
 
-/// XChaCha20-Poly1305: ciphertext and tag.
+/// Encrypts with XChaCha20-Poly1305, returning ciphertext and tag.
 #[must_use]
 pub fn xaead_seal(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], plain: &[u8]) -> Vec<u8> {
     let mut out = vec![0; plain.len() + 16];
@@ -171,10 +174,11 @@ pub fn xaead_seal(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], plain: &[u8]) ->
     out
 }
 
-/// Opens what [`xaead_seal`] made.
+/// Decrypts the output of [`xaead_seal`].
 ///
 /// # Errors
-/// `seal` when it does not open.
+///
+/// `seal` if authentication fails.
 pub fn xaead_open(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], sealed_: &[u8]) -> Taken<Vec<u8>> {
     let fault = sealed("the tag does not match");
     let mut out = vec![0; sealed_.len().checked_sub(16).ok_or(fault)?];
@@ -185,7 +189,7 @@ pub fn xaead_open(key: &[u8; 32], nonce: &[u8; 24], aad: &[u8], sealed_: &[u8]) 
     Ok(out)
 }
 
-/// A source of bytes that is as random as its seed.
+/// A deterministic generator, only as unpredictable as its seed.
 #[derive(Debug, Clone)]
 pub struct Rng {
     seed: [u8; 32],
@@ -193,7 +197,8 @@ pub struct Rng {
 }
 
 impl Rng {
-    /// Begins anew for every name, so that one case does not move another's numbers.
+    /// Creates an independent stream for each name, so that one case does not affect another's
+    /// numbers.
     #[must_use]
     pub fn new(seed: &[u8], name: &str) -> Self {
         let length = (seed.len() as u64).to_be_bytes();
@@ -201,7 +206,7 @@ impl Rng {
         Self { seed: blake2b_256(&parts), count: 0 }
     }
 
-    /// The next `N` bytes.
+    /// Returns the next `N` bytes.
     pub fn array<const N: usize>(&mut self) -> [u8; N] {
         let mut out = [0; N];
         for chunk in out.chunks_mut(32) {
@@ -212,7 +217,7 @@ impl Rng {
         out
     }
 
-    /// A number below `bound`, which is not 0.
+    /// Returns a number below `bound`, which must not be 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         u64::from_be_bytes(self.array()) % bound
     }

@@ -4,7 +4,7 @@ use super::bytes::{bytes16, join};
 use super::crypto::{label, xaead_open, xaead_seal};
 use super::{Taken, decode, rule};
 
-/// The lengths of a blob.
+/// The allowed blob lengths.
 pub const SIZES: [usize; 4] = [2048, 4096, 6144, 8192];
 const OVERHEAD: usize = 1 + 24 + 16;
 
@@ -27,9 +27,10 @@ pub fn seal(
     join(&[&[1], nonce, &xaead_seal(read_key, nonce, &aad(mailbox, seq), &plain)])
 }
 
-/// Opens a blob (RLY-52, RLY-54); gives the card's bytes.
+/// Opens a blob (RLY-52, RLY-54) and returns the card's bytes.
 ///
 /// # Errors
+///
 /// `decode`, `seal` or `rule`.
 pub fn open(read_key: &[u8; 32], mailbox: &[u8; 32], seq: u64, blob: &[u8]) -> Taken<Vec<u8>> {
     if !SIZES.contains(&blob.len()) {

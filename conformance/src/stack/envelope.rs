@@ -10,21 +10,21 @@ pub const HOUR_MS: u64 = 3_600_000;
 /// The sizes that a sealed plaintext may have.
 pub const BUCKETS: [usize; 9] = [256, 512, 1024, 2048, 4096, 8192, 16384, 32768, 65536];
 
-/// Encapsulation and tag: what `sealed` has beyond its bucket.
+/// Size of `sealed` beyond its bucket: the encapsulation and the tag.
 pub const SEAL_OVERHEAD: usize = 1120 + 16;
 
-/// An envelope's fields, right or wrong.
+/// An envelope's fields, valid or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Envelope {
-    /// 1.
+    /// The layout version, 1.
     pub layout: u8,
-    /// How `sealed` is made.
+    /// The cipher suite of `sealed`.
     pub suite: u16,
-    /// Whose it is.
+    /// The recipient's mailbox.
     pub mailbox: [u8; 32],
-    /// Which sealing key.
+    /// The id of the sealing key.
     pub key_id: [u8; 8],
-    /// Ms since 1970, a whole hour.
+    /// Expiry in Unix ms, a whole hour.
     pub expires_at: u64,
     /// Commitment to the purge key.
     pub purge_hash: [u8; 32],
@@ -35,7 +35,7 @@ pub struct Envelope {
 }
 
 impl Envelope {
-    /// The bytes before `sealed_len`.
+    /// Encodes the bytes before `sealed_len`.
     #[must_use]
     pub fn header(&self) -> Vec<u8> {
         join(&[
@@ -49,16 +49,17 @@ impl Envelope {
         ])
     }
 
-    /// All bytes.
+    /// Encodes the envelope.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let length = (self.sealed.len() as u32).to_be_bytes();
         join(&[&self.header(), &length, &self.sealed])
     }
 
-    /// Reads by section 4, in its order.
+    /// Parses an envelope according to section 4, in that order.
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let mut reader = Reader::new(bytes);
@@ -89,19 +90,19 @@ impl Envelope {
     }
 }
 
-/// The id of an envelope's bytes (ENV-07).
+/// Returns the id of an encoded envelope (ENV-07).
 #[must_use]
 pub fn envelope_id(bytes: &[u8]) -> [u8; 32] {
     hash("envelope-id", &[bytes])
 }
 
-/// The commitment to a purge key.
+/// Returns the commitment to a purge key.
 #[must_use]
 pub fn purge_hash(key: &[u8; 32]) -> [u8; 32] {
     hash("purge-hash", &[key])
 }
 
-/// The name of a sealing key.
+/// Returns the id of a sealing key.
 #[must_use]
 pub fn key_id(public: &[u8]) -> [u8; 8] {
     hash("sealing-key-id", &[public])[..8].try_into().expect("8 of 32")

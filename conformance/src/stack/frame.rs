@@ -5,13 +5,13 @@ use prost::Message;
 use super::v1::{self, FrameType};
 use super::{Taken, decode, rule};
 
-/// Most bytes of type and body.
+/// Maximum size of type and body.
 pub const FRAME_MAX: usize = 131_072;
 
-/// Most bytes of frames of unknown types on one link.
+/// Maximum total size of frames of unknown type on one link.
 pub const UNKNOWN_MAX: usize = 1_048_576;
 
-/// A frame that was read.
+/// A parsed frame.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // named as proto/ names them
 pub enum Frame {
@@ -33,7 +33,7 @@ pub enum Frame {
 }
 
 impl Frame {
-    /// The frame's name in `proto/`.
+    /// Returns the frame's name in `proto/`.
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
@@ -55,7 +55,7 @@ impl Frame {
         }
     }
 
-    /// Length, type and body.
+    /// Encodes length, type and body.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let (kind, body) = match self {
@@ -79,14 +79,14 @@ impl Frame {
     }
 }
 
-/// A frame of any type with any body; the length counts both.
+/// Encodes a frame with any type and body; the length covers both.
 #[must_use]
 pub fn raw(kind: u16, body: &[u8]) -> Vec<u8> {
     let length = (body.len() as u32 + 2).to_be_bytes();
     [&length, kind.to_be_bytes().as_slice(), body].concat()
 }
 
-/// Takes frames from the stream that the records of one direction make.
+/// Frame decoder for the plaintext stream of one direction.
 #[derive(Debug, Default)]
 pub struct Frames {
     stream: Vec<u8>,
@@ -96,22 +96,23 @@ pub struct Frames {
 }
 
 impl Frames {
-    /// More of the stream.
+    /// Appends stream data.
     pub fn put(&mut self, bytes: &[u8]) {
         self.stream.extend_from_slice(bytes);
     }
 
-    /// How many bytes of frames of unknown types were skipped.
+    /// Returns the number of bytes skipped in frames of unknown type.
     #[must_use]
     pub fn unknown_bytes(&self) -> usize {
         self.unknown
     }
 
-    /// The next whole frame of a type that is known.
+    /// Returns the next complete frame of a known type.
     ///
     /// # Errors
-    /// `decode` or `rule`, by LNK-34 to LNK-42.
-    #[allow(clippy::should_implement_trait)] // it can fail, and goes on later
+    ///
+    /// `decode` or `rule`, according to LNK-34 to LNK-42.
+    #[allow(clippy::should_implement_trait)] // fallible and resumable
     pub fn next(&mut self) -> Taken<Option<Frame>> {
         loop {
             let Some(head) = self.stream.first_chunk::<4>() else { return Ok(None) };
@@ -149,10 +150,11 @@ fn message<M: Message + Default>(body: &[u8]) -> Taken<M> {
     M::decode(body).map_err(|_| decode("LNK-38: the body does not parse"))
 }
 
-/// Reads a body by its type, with the rules of section 1.
+/// Parses a body of the given type, applying the rules of section 1.
 ///
 /// # Errors
-/// `decode` or `rule`, by LNK-38, LNK-39, LNK-42.
+///
+/// `decode` or `rule`, according to LNK-38, LNK-39 and LNK-42.
 pub fn parse(kind: FrameType, body: &[u8]) -> Taken<Frame> {
     let fits = |fine: bool| if fine { Ok(()) } else { Err(rule("LNK-39: invalid frame field")) };
     let ids = |list: &[Vec<u8>]| {

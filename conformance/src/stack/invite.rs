@@ -7,29 +7,29 @@ use super::crypto::{hash, valid_key};
 use super::relay::RelayEntry;
 use super::{Taken, decode};
 
-/// What an invite says.
+/// A parsed invite.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Invite {
     /// Layout 0.
     Bare {
-        /// Who.
+        /// The identity key.
         identity: [u8; 32],
     },
     /// Layout 1.
     Full {
-        /// Who.
+        /// The identity key.
         identity: [u8; 32],
         /// The mailbox for strangers.
         intro_mailbox: [u8; 32],
-        /// Opens the intro card at the relays.
+        /// Key that decrypts the intro card at the relays.
         read_key: [u8; 32],
-        /// Where the intro card lies.
+        /// The relays that store the intro card.
         relays: Vec<RelayEntry>,
     },
 }
 
 impl Invite {
-    /// The bytes, with the checksum.
+    /// Encodes the invite with its checksum.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let bytes = match self {
@@ -45,15 +45,16 @@ impl Invite {
         join(&[&bytes, sum])
     }
 
-    /// The text, in lower case (IDN-11).
+    /// Returns the text form, in lower case (IDN-11).
     #[must_use]
     pub fn text(&self) -> String {
         format!("mesh:{}", BASE32_NOPAD.encode(&self.bytes()).to_lowercase())
     }
 
-    /// Reads a text by section 5.3.
+    /// Parses the text form according to section 5.3.
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read_text(text: &str) -> Taken<Self> {
         if text.len() > 4096 {
@@ -70,9 +71,10 @@ impl Invite {
         Self::read(&bytes)
     }
 
-    /// Reads the bytes.
+    /// Parses the binary form.
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let (content, sum) =

@@ -1,7 +1,7 @@
-//! One end of a link as the documents want it: bytes in, bytes out.
+//! A conforming, sans-IO link endpoint.
 //!
-//! The vectors are run on it. The peer that talks to targets is made of the
-//! same parts, but deviates; see [`crate::peer`].
+//! The vectors run against it. The peer that talks to targets is built from the same parts, but can
+//! deviate; see [`crate::peer`].
 
 use super::crypto::x25519_public;
 use super::frame::{Frame, Frames, parse};
@@ -13,7 +13,7 @@ use super::{Class, Refused, Taken, decode, rule, tags};
 /// Bytes that a peer may send before it is authenticated, lengths included.
 pub const UNAUTHENTICATED_MAX: usize = 2048;
 
-/// Who an end is.
+/// The identity of an endpoint.
 #[derive(Debug, Clone)]
 #[allow(missing_docs)] // named as proto/ names them
 pub struct Who {
@@ -30,7 +30,7 @@ enum State {
     Up,
 }
 
-/// One end.
+/// One endpoint of a link.
 #[derive(Debug)]
 pub struct End {
     role: Role,
@@ -42,18 +42,18 @@ pub struct End {
     version: u16,
     keys: Option<Keys>,
     frames: Frames,
-    /// Frames that are handed on, as they came.
+    /// Frames passed to the application, in order of arrival.
     pub given: Vec<Frame>,
-    /// The peer's identity, once it is proved.
+    /// The peer's identity, once it is authenticated.
     pub peer: Option<[u8; 32]>,
-    /// As initiator: to whom alone it says who it is, if not to anybody.
+    /// As initiator: if set, the only identities to which it reveals its own.
     pub shown_to: Option<Vec<[u8; 32]>>,
     own_share: [u8; 32],
 }
 
 impl End {
-    /// A new end; `secret` is the X25519 key. The first bytes to be written are
-    /// those that the first [`Self::flight`], of nothing, gives.
+    /// Creates an endpoint; `secret` is its X25519 key. The first bytes to write are those returned
+    /// by a first [`Self::flight`] with empty input.
     #[must_use]
     pub fn new(role: Role, who: Who, secret: [u8; 32]) -> Self {
         Self {
@@ -73,13 +73,13 @@ impl End {
         }
     }
 
-    /// Noise's `h`, once there is one.
+    /// Returns Noise's `h`, once available.
     #[must_use]
     pub fn handshake_hash(&self) -> Option<[u8; 64]> {
         self.keys.as_ref().map(|keys| keys.handshake_hash)
     }
 
-    /// What an initiator writes before anything came.
+    /// Returns the initiator's first message.
     pub fn start(&mut self) -> Vec<u8> {
         let list = version_list(&[1]);
         let State::First(handshake) = &mut self.state else { return Vec::new() };
@@ -92,10 +92,11 @@ impl End {
         with_length(&message)
     }
 
-    /// Takes one flight in and gives what it writes because of it.
+    /// Processes one flight and returns the bytes to write in response.
     ///
     /// # Errors
-    /// Whatever section 4 refuses.
+    ///
+    /// Anything that section 4 rejects.
     pub fn flight(&mut self, bytes: &[u8]) -> Taken<Vec<u8>> {
         self.input.extend_from_slice(bytes);
         let mut out = Vec::new();
@@ -110,7 +111,7 @@ impl End {
         Ok(out)
     }
 
-    /// A whole handshake message or the body of a whole record.
+    /// Returns the next complete handshake message or record body.
     fn next_part(&mut self) -> Taken<Option<Vec<u8>>> {
         let Some(length) = self.input.first_chunk::<2>() else { return Ok(None) };
         let length = usize::from(u16::from_be_bytes(*length));
@@ -191,17 +192,17 @@ impl End {
         self.record(&Frame::Auth(auth).bytes())
     }
 
-    /// Bytes of frames in a record, once the handshake is through.
+    /// Encrypts frames into a record, after the handshake.
     pub fn send(&mut self, frames: &[u8]) -> Vec<u8> {
         self.record(frames)
     }
 
-    /// The last frame that was skipped because nobody knows its type.
+    /// Takes the last frame that was skipped for its unknown type.
     pub fn skipped(&mut self) -> Option<Vec<u8>> {
         self.frames.skipped.take()
     }
 
-    /// Goes on after a frame that was refused, as no end should.
+    /// Continues after a rejected frame, which a conforming endpoint must not do.
     pub fn forgive(&mut self) {
         self.frames = Frames::default();
     }
@@ -283,7 +284,7 @@ fn direction(keys: &mut Keys, sender: Role) -> &mut Direction {
     }
 }
 
-/// A handshake message as it travels.
+/// Prefixes a handshake message with its length.
 #[must_use]
 pub fn with_length(message: &[u8]) -> Vec<u8> {
     [&(message.len() as u16).to_be_bytes(), message].concat()

@@ -1,19 +1,19 @@
-//! `Noise_NN_25519_ChaChaPoly_BLAKE2b`, written out as `spec/link.md` section 2 does.
+//! `Noise_NN_25519_ChaChaPoly_BLAKE2b`, implemented as spelled out in `spec/link.md` section 2.
 
 use super::crypto::{aead_open, aead_seal, blake2b_512, label, x25519, x25519_public};
 use super::{Taken, rule, sealed};
 
-/// Which end of a link.
+/// The role of a link endpoint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
-    /// Dialled.
+    /// The end that dialled.
     Initiator,
-    /// Was dialled.
+    /// The end that was dialled.
     Responder,
 }
 
 impl Role {
-    /// The byte in signatures (`spec/identity.md` section 2).
+    /// Returns the role's byte in signatures (`spec/identity.md` section 2).
     #[must_use]
     pub fn byte(self) -> u8 {
         match self {
@@ -22,7 +22,7 @@ impl Role {
         }
     }
 
-    /// The end across.
+    /// Returns the opposite role.
     #[must_use]
     pub fn other(self) -> Self {
         match self {
@@ -32,7 +32,7 @@ impl Role {
     }
 }
 
-/// The nonce of message or record number `n`.
+/// Returns the nonce of message or record number `n`.
 fn nonce(n: u64) -> [u8; 12] {
     let mut nonce = [0; 12];
     nonce[4..].copy_from_slice(&n.to_le_bytes());
@@ -61,26 +61,27 @@ fn first_half(key: &[u8; 64]) -> [u8; 32] {
     key[..32].try_into().expect("half of 64")
 }
 
-/// One direction of records.
+/// The cipher state for one direction of records.
 #[derive(Debug, Clone)]
 pub struct Direction {
     key: [u8; 32],
-    /// The number of the next record. A deviating peer sets it.
+    /// The number of the next record. A deviating peer may change it.
     pub number: u64,
 }
 
 impl Direction {
-    /// The next record: its length in front.
+    /// Encrypts the next record, with its length prefix.
     pub fn seal(&mut self, plain: &[u8]) -> Vec<u8> {
         let body = aead_seal(&self.key, &nonce(self.number), &[], plain);
         self.number += 1;
         [&(body.len() as u16).to_be_bytes(), body.as_slice()].concat()
     }
 
-    /// Opens the next record, without its length.
+    /// Decrypts the next record, given without its length prefix.
     ///
     /// # Errors
-    /// `seal` when it is not the next one.
+    ///
+    /// `seal` if it is not the next record.
     pub fn open(&mut self, body: &[u8]) -> Taken<Vec<u8>> {
         let plain = aead_open(&self.key, &nonce(self.number), &[], body)?;
         self.number += 1;
@@ -88,7 +89,7 @@ impl Direction {
     }
 }
 
-/// What a handshake leaves.
+/// The result of a handshake.
 #[derive(Debug, Clone)]
 pub struct Keys {
     /// Noise's `h` after message 2.
@@ -99,7 +100,7 @@ pub struct Keys {
     pub back: Direction,
 }
 
-/// A handshake under way.
+/// A handshake in progress.
 #[derive(Debug, Clone)]
 pub struct Handshake {
     h: [u8; 64],
@@ -109,13 +110,13 @@ pub struct Handshake {
 }
 
 impl Handshake {
-    /// Begins with 32 random bytes as X25519 secret.
+    /// Starts a handshake with 32 random bytes as the X25519 secret.
     #[must_use]
     pub fn new(secret: [u8; 32]) -> Self {
         Self::with_prologue(secret, &label("link"))
     }
 
-    /// The same with another prologue, which no other end agrees to.
+    /// The same with a different prologue, which no conforming peer accepts.
     #[must_use]
     pub fn with_prologue(secret: [u8; 32], prologue: &[u8]) -> Self {
         let mut name = [0; 64];
@@ -129,23 +130,24 @@ impl Handshake {
         self.h = blake2b_512(&[&self.h, bytes]);
     }
 
-    /// Message 1 as initiator, without its length.
+    /// Returns the initiator's message 1, without its length prefix.
     pub fn write_first(&mut self, payload: &[u8]) -> Vec<u8> {
         let share = x25519_public(&self.secret);
         self.write_first_as(&share, payload)
     }
 
-    /// Message 1 with any share.
+    /// Returns message 1 with an arbitrary share.
     pub fn write_first_as(&mut self, share: &[u8; 32], payload: &[u8]) -> Vec<u8> {
         self.mix(share);
         self.mix(payload);
         [share.as_slice(), payload].concat()
     }
 
-    /// Message 1 as responder; gives the payload.
+    /// Reads message 1 as responder and returns its payload.
     ///
     /// # Errors
-    /// `rule` by LNK-17 to LNK-19.
+    ///
+    /// `rule`, according to LNK-17 to LNK-19.
     pub fn read_first(&mut self, message: &[u8]) -> Taken<Vec<u8>> {
         let (share, payload) = split_share(message)?;
         if x25519(&self.secret, &share) == [0; 32] {
@@ -157,14 +159,14 @@ impl Handshake {
         Ok(payload.to_vec())
     }
 
-    /// Message 2 as responder, without its length.
+    /// Returns the responder's message 2, without its length prefix.
     #[must_use]
     pub fn write_second(self, payload: &[u8]) -> (Vec<u8>, Keys) {
         let share = x25519_public(&self.secret);
         self.write_second_as(&share, payload)
     }
 
-    /// Message 2 with any share.
+    /// Returns message 2 with an arbitrary share.
     #[must_use]
     pub fn write_second_as(mut self, share: &[u8; 32], payload: &[u8]) -> (Vec<u8>, Keys) {
         self.mix(share);
@@ -175,10 +177,11 @@ impl Handshake {
         ([share.as_slice(), &body].concat(), self.split())
     }
 
-    /// Message 2 as initiator; gives the payload.
+    /// Reads message 2 as initiator and returns its payload.
     ///
     /// # Errors
-    /// `rule` by LNK-17 to LNK-19.
+    ///
+    /// `rule`, according to LNK-17 to LNK-19.
     pub fn read_second(mut self, message: &[u8]) -> Taken<(Vec<u8>, Keys)> {
         let (share, body) = split_share(message)?;
         let shared = x25519(&self.secret, &share);
@@ -213,7 +216,7 @@ fn split_share(message: &[u8]) -> Taken<([u8; 32], &[u8])> {
     Ok((*share, rest))
 }
 
-/// A handshake payload with these versions.
+/// Encodes a handshake payload with these versions.
 #[must_use]
 pub fn version_list(versions: &[u16]) -> Vec<u8> {
     let mut list = vec![versions.len() as u8];
@@ -221,10 +224,11 @@ pub fn version_list(versions: &[u16]) -> Vec<u8> {
     list
 }
 
-/// The versions in a payload; what follows them is ignored (LNK-22).
+/// Parses the versions in a payload, ignoring what follows them (LNK-22).
 ///
 /// # Errors
-/// `rule` by LNK-21.
+///
+/// `rule`, according to LNK-21.
 pub fn versions_in(payload: &[u8]) -> Taken<Vec<u16>> {
     let fault = rule("LNK-21: invalid version list");
     let (&count, rest) = payload.split_first().ok_or(fault)?;
@@ -235,10 +239,11 @@ pub fn versions_in(payload: &[u8]) -> Taken<Vec<u16>> {
     Ok(list.chunks(2).map(|pair| u16::from_be_bytes([pair[0], pair[1]])).collect())
 }
 
-/// The version of a link (LNK-04): the highest but 0 in both lists.
+/// Returns a link's version (LNK-04): the highest non-zero one in both lists.
 ///
 /// # Errors
-/// `policy` when there is none (LNK-23).
+///
+/// `policy` if there is none (LNK-23).
 pub fn common_version(ours: &[u16], theirs: &[u16]) -> Taken<u16> {
     let both = ours.iter().filter(|version| **version != 0 && theirs.contains(version));
     both.max()
@@ -246,9 +251,10 @@ pub fn common_version(ours: &[u16], theirs: &[u16]) -> Taken<u16> {
         .ok_or(super::Refused { class: super::Class::Policy, why: "LNK-23: no version in common" })
 }
 
-/// A record's body from a stream: its length in front is judged first.
+/// Splits the next record body off a stream, checking its length prefix first.
 ///
 /// # Errors
+///
 /// `rule` for a length below 17 (LNK-25).
 pub fn next_record(stream: &[u8]) -> Taken<Option<(&[u8], &[u8])>> {
     let Some((length, rest)) = stream.split_first_chunk::<2>() else { return Ok(None) };
@@ -259,7 +265,7 @@ pub fn next_record(stream: &[u8]) -> Taken<Option<(&[u8], &[u8])>> {
     Ok(rest.split_at_checked(length))
 }
 
-/// A refusal of a record that does not decrypt (LNK-26).
+/// Returns the error for a record that does not decrypt (LNK-26).
 #[must_use]
 pub fn not_the_next() -> super::Refused {
     sealed("LNK-26: not the peer's next record")

@@ -5,9 +5,9 @@ use super::crypto::{hash, keyed, label, sign, verify};
 use super::noise::Role;
 use super::{Taken, unsigned};
 
-/// What an `Auth` signs (LNK-02).
+/// The data that an `Auth` signs (LNK-02).
 #[derive(Debug, Clone)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct LinkAuth<'a> {
     pub role: Role,
     pub identity: [u8; 32],
@@ -19,7 +19,7 @@ pub struct LinkAuth<'a> {
 }
 
 impl LinkAuth<'_> {
-    /// The bytes behind the label.
+    /// Returns the signed bytes after the label.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         join(&[
@@ -67,15 +67,16 @@ pub fn verify_mailbox(
     verify(mailbox, "sign/mailbox-proof", &[&[role.byte()], handshake_hash], signature)
 }
 
-/// Signs that a mailbox is somebody's.
+/// Signs that a mailbox belongs to an identity.
 #[must_use]
 pub fn sign_owner(seed: &[u8; 32], identity: &[u8; 32], kind: u8) -> [u8; 64] {
     sign(seed, "sign/mailbox-owner", &[identity, &[kind]])
 }
 
-/// Verifies that a mailbox is somebody's (IDN-06).
+/// Verifies that a mailbox belongs to an identity (IDN-06).
 ///
 /// # Errors
+///
 /// `signature`.
 pub fn verify_owner(
     mailbox: &[u8; 32],
@@ -86,15 +87,16 @@ pub fn verify_owner(
     verify(mailbox, "sign/mailbox-owner", &[identity, &[kind]], signature)
 }
 
-/// The stamp of an envelope (IDN-07).
+/// Computes an envelope's stamp (IDN-07).
 #[must_use]
 pub fn stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32]) -> [u8; 16] {
     keyed(deposit_key, &[&label("stamp"), envelope_id])[..16].try_into().expect("half of 32")
 }
 
-/// Whether bytes are the stamp (IDN-08).
+/// Verifies a stamp (IDN-08).
 ///
 /// # Errors
+///
 /// `signature`.
 pub fn check_stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32], bytes: &[u8]) -> Taken<()> {
     if bytes == stamp(deposit_key, envelope_id) {
@@ -103,7 +105,7 @@ pub fn check_stamp(deposit_key: &[u8; 32], envelope_id: &[u8; 32], bytes: &[u8])
     Err(unsigned("IDN-08: wrong stamp"))
 }
 
-/// What two people read to each other (IDN-10).
+/// Returns the safety number that two users compare (IDN-10).
 #[must_use]
 pub fn safety_number(a: &[u8; 32], b: &[u8; 32]) -> String {
     let (low, high) = if a <= b { (a, b) } else { (b, a) };

@@ -1,4 +1,4 @@
-//! Recovery codes and what is said with their keys (`spec/identity.md` section 7).
+//! Recovery codes, and statements signed with their keys (`spec/identity.md` section 7).
 
 use data_encoding::BASE32_NOPAD;
 
@@ -7,9 +7,9 @@ use super::card::Card;
 use super::crypto::{hash, public, sign, valid_key, verify};
 use super::{Taken, decode, rule, unsigned};
 
-/// Bytes of a statement.
+/// Size of a statement.
 pub const STATEMENT: usize = 193;
-/// Type of the item that says that an identity is given up.
+/// Type of the item that revokes an identity.
 pub const ITEM_REVOKED: u16 = 2;
 /// Type of the item with a recovery hash.
 pub const ITEM_RECOVERY: u16 = 4;
@@ -17,9 +17,10 @@ pub const ITEM_RECOVERY: u16 = 4;
 pub const ITEM_EARLIER: u16 = 5;
 const NOBODY: [u8; 32] = [0; 32];
 
-/// The code in a typed text.
+/// Parses a recovery code as typed by a user.
 ///
 /// # Errors
+///
 /// `decode`.
 pub fn read_code(text: &str) -> Taken<[u8; 16]> {
     let is_dash = |c: char| matches!(c, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}');
@@ -35,7 +36,7 @@ pub fn read_code(text: &str) -> Taken<[u8; 16]> {
     Ok(*code)
 }
 
-/// The code as it stands on paper.
+/// Formats a code as printed on the recovery sheet.
 #[must_use]
 pub fn code_text(code: &[u8; 16]) -> String {
     let text = BASE32_NOPAD.encode(&join(&[code, &hash("recovery-sum", &[code])[..4]]));
@@ -43,21 +44,21 @@ pub fn code_text(code: &[u8; 16]) -> String {
     groups.join("-")
 }
 
-/// The seed of a code's key (IDN-56).
+/// Derives the seed of a code's key (IDN-56).
 #[must_use]
 pub fn seed(code: &[u8; 16]) -> [u8; 32] {
     hash("recovery-seed", &[code])
 }
 
-/// How contacts know a recovery key.
+/// Returns the hash by which contacts know a recovery key.
 #[must_use]
 pub fn recovery_hash(key: &[u8; 32]) -> [u8; 32] {
     hash("recovery-hash", &[key])
 }
 
-/// What a recovery key says of an identity.
+/// A statement about an identity, signed with a recovery key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/identity.md
+#[allow(missing_docs)] // see spec/identity.md
 pub struct Statement {
     pub identity: [u8; 32],
     pub heir: Option<[u8; 32]>,
@@ -67,13 +68,13 @@ pub struct Statement {
 }
 
 impl Statement {
-    /// Signs with the key of this seed that `heir` takes the place of `identity`.
+    /// Signs a statement that `heir` succeeds `identity`.
     #[must_use]
     pub fn made(seed: &[u8; 32], identity: [u8; 32], heir: [u8; 32], recovery: [u8; 32]) -> Self {
         Self::by(seed, identity, Some(heir), recovery)
     }
 
-    /// Signs with the key of this seed that `identity` is given up.
+    /// Signs a statement that `identity` is revoked.
     #[must_use]
     pub fn ends(seed: &[u8; 32], identity: [u8; 32]) -> Self {
         Self::by(seed, identity, None, NOBODY)
@@ -91,15 +92,16 @@ impl Statement {
         join(&[&[1], &self.identity, &heir, &self.heir_recovery, &self.key])
     }
 
-    /// All bytes.
+    /// Encodes the statement.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         join(&[&self.signed(), &self.signature])
     }
 
-    /// Reads one (IDN-57).
+    /// Parses a statement (IDN-57).
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let mut reader = Reader::new(bytes);
@@ -123,9 +125,10 @@ impl Statement {
         Ok(Self { identity, heir, heir_recovery, key, signature })
     }
 
-    /// Whether the key with this hash said so (IDN-58).
+    /// Verifies that the recovery key with this hash signed it (IDN-58).
     ///
     /// # Errors
+    ///
     /// `signature`.
     pub fn holds(&self, recovery: &[u8; 32]) -> Taken<()> {
         if recovery_hash(&self.key) != *recovery {
@@ -135,13 +138,13 @@ impl Statement {
     }
 }
 
-/// An item of a card's `ext`.
+/// Encodes an item of a card's `ext`.
 #[must_use]
 pub fn item(kind: u16, value: &[u8]) -> Vec<u8> {
     join(&[&kind.to_be_bytes(), &bytes16(value)])
 }
 
-/// The statements that lead to the card's identity, if they do (IDN-59).
+/// Returns the card's statements, if they form a chain to its identity (IDN-59).
 #[must_use]
 pub fn earlier(card: &Card) -> Vec<Statement> {
     let mut reader = Reader::new(&card.ext);
@@ -161,9 +164,10 @@ pub fn earlier(card: &Card) -> Vec<Statement> {
     if leads && read.len() <= 4 { read } else { Vec::new() }
 }
 
-/// The recovery hash to hold to when the card's identity takes the place of this one.
+/// Verifies that the card's identity succeeds `identity`, and returns the new recovery hash.
 ///
 /// # Errors
+///
 /// `signature`.
 pub fn place(card: &Card, identity: &[u8; 32], recovery: &[u8; 32]) -> Taken<[u8; 32]> {
     let statements = earlier(card);

@@ -1,4 +1,4 @@
-//! What relays and their clients sign (`spec/relay.md` section 1).
+//! Signed objects of relays and their clients (`spec/relay.md` section 1).
 
 use super::bytes::{Reader, bytes8, bytes16, join};
 use super::crypto::{sign, valid_key, verify};
@@ -16,21 +16,22 @@ pub struct Authority {
 }
 
 impl Authority {
-    /// A host name or the text of an IP address.
+    /// Creates an authority from a host name or textual IP address.
     #[must_use]
     pub fn host(host: &str, port: u16) -> Self {
         Self { kind: 1, address: host.as_bytes().to_vec(), port }
     }
 
-    /// The layout.
+    /// Encodes the authority.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         join(&[&[self.kind], &bytes8(&self.address), &self.port.to_be_bytes()])
     }
 
-    /// Reads one by IDN-21 to IDN-25, from a longer layout.
+    /// Parses an authority within a longer layout, according to IDN-21 to IDN-25.
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read_from(reader: &mut Reader<'_>) -> Taken<Self> {
         let kind = reader.u8()?;
@@ -40,9 +41,10 @@ impl Authority {
         Ok(Self { kind, address, port })
     }
 
-    /// The rules of an address.
+    /// Checks the rules for an address.
     ///
     /// # Errors
+    ///
     /// `rule`.
     pub fn check(&self) -> Taken<()> {
         match self.kind {
@@ -67,9 +69,10 @@ impl Authority {
         Ok(())
     }
 
-    /// Reads one that stands alone (RLY-05).
+    /// Parses a standalone authority (RLY-05).
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let mut reader = Reader::new(bytes);
@@ -80,9 +83,9 @@ impl Authority {
     }
 }
 
-/// What a relay signs in `GetInfo`, behind the label.
+/// The data that a relay signs in `GetInfo`, after the label.
 #[derive(Debug, Clone)]
-#[allow(missing_docs)] // drawn in spec/relay.md
+#[allow(missing_docs)] // see spec/relay.md
 pub struct Info<'a> {
     pub nonce: &'a [u8],
     pub authority: &'a [u8],
@@ -93,7 +96,7 @@ pub struct Info<'a> {
 }
 
 impl Info<'_> {
-    /// The bytes behind the label.
+    /// Returns the signed bytes after the label.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let mut bytes = join(&[self.nonce, self.authority, &self.now.to_be_bytes(), self.epoch]);
@@ -115,7 +118,7 @@ impl Info<'_> {
     }
 }
 
-/// What a storage receipt signs, behind the label.
+/// Returns a storage receipt's signed bytes after the label.
 #[must_use]
 pub fn receipt_bytes(relay: &[u8; 32], time: u64, store_until: u64, ids: &[u8]) -> Vec<u8> {
     let count = (ids.len() / 32) as u16;
@@ -140,9 +143,9 @@ pub fn verify_receipt(
     verify(relay, "sign/relay-receipt", &[&bytes], signature)
 }
 
-/// What a pull proof signs.
+/// The data that a pull proof signs.
 #[derive(Debug, Clone)]
-#[allow(missing_docs)] // drawn in spec/relay.md
+#[allow(missing_docs)] // see spec/relay.md
 pub struct PullProof<'a> {
     pub relay: &'a [u8],
     pub authority: &'a [u8],
@@ -154,7 +157,7 @@ pub struct PullProof<'a> {
 }
 
 impl PullProof<'_> {
-    /// The bytes behind the label.
+    /// Returns the signed bytes after the label.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let mut bytes = join(&[
@@ -207,22 +210,24 @@ pub fn verify_drop(mailbox: &[u8; 32], seq: u64, blob: &[u8], signature: &[u8; 6
 /// A relay in a card or invite: its authority and its key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RelayEntry {
-    /// Where it is.
+    /// Its address.
     pub authority: Authority,
-    /// What it proves.
+    /// The key that it must prove.
     pub key: [u8; 32],
 }
 
 impl RelayEntry {
-    /// The layout.
+    /// Encodes the authority.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         join(&[&self.authority.bytes(), &self.key])
     }
 
-    /// Reads one; keys are judged by [`Self::check_key`], in the order that the object has.
+    /// Parses an entry. The key is checked separately by [`Self::check_key`], in the order that the
+    /// enclosing object requires.
     ///
     /// # Errors
+    ///
     /// `decode` or `rule`.
     pub fn read_from(reader: &mut Reader<'_>) -> Taken<Self> {
         let authority = Authority::read_from(reader)?;
@@ -231,9 +236,10 @@ impl RelayEntry {
         Ok(Self { authority, key })
     }
 
-    /// IDN-01 for the relay key.
+    /// Checks the relay key according to IDN-01.
     ///
     /// # Errors
+    ///
     /// `rule`.
     pub fn check_key(&self) -> Taken<()> {
         valid_key(&self.key).map(drop)

@@ -15,24 +15,24 @@ use super::crypto::{
 use super::envelope::{BUCKETS, Envelope, purge_hash};
 use super::{Class, Refused, Taken, decode, rule, sealed, unsigned};
 
-/// Bytes of a sealing key's public half.
+/// Size of a public sealing key.
 pub const PUBLIC_LEN: usize = 1216;
-/// Bytes of an encapsulation.
+/// Size of an encapsulation.
 pub const ENC_LEN: usize = 1120;
 const CT_M: usize = 1088;
 const SUITE_ID: &[u8] = b"HPKE\x64\x7a\x00\x01\x00\x03";
 
-/// Both halves of a sealing key.
+/// A sealing key pair.
 #[derive(Debug)]
 pub struct SealingKey {
     pair: KeyPair,
     x_secret: [u8; 32],
-    /// What cards show.
+    /// The public key, as published in cards.
     pub public: Vec<u8>,
 }
 
 impl SealingKey {
-    /// From a seed of 32 bytes.
+    /// Derives a key pair from a 32-byte seed.
     #[must_use]
     pub fn new(seed: &[u8; 32]) -> Self {
         let mut expanded = [0; 96];
@@ -60,20 +60,22 @@ impl SealingKey {
         Ok(combine(ss_m.unprotected_as_ref(), &ss_x, &ct_x, &self.public[1184..]))
     }
 
-    /// Opens at sequence 0.
+    /// Opens a ciphertext at sequence number 0.
     ///
     /// # Errors
-    /// `seal` when it does not open.
+    ///
+    /// `seal` if it does not open.
     pub fn open(&self, enc: &[u8], info: &[u8], aad: &[u8], ciphertext: &[u8]) -> Taken<Vec<u8>> {
         let (key, nonce) = key_schedule(&self.decapsulate(enc)?, info);
         aead_open(&key, &nonce, aad, ciphertext)
     }
 }
 
-/// Whether bytes are a sealing key (SEA-04).
+/// Validates a public sealing key (SEA-04).
 ///
 /// # Errors
-/// `decode` for the length, `rule` for a part that is not reduced.
+///
+/// `decode` for a wrong length, `rule` for a part that is not reduced.
 pub fn check_public(public: &[u8]) -> Taken<()> {
     if public.len() != PUBLIC_LEN {
         return Err(decode("SEA-04: invalid sealing key length"));
@@ -116,28 +118,30 @@ fn key_schedule(shared: &[u8; 32], info: &[u8]) -> ([u8; 32], [u8; 12]) {
     (labeled_expand(&secret, b"key", &context), labeled_expand(&secret, b"base_nonce", &context))
 }
 
-/// An encapsulation under way, each part of which can be made wrong.
+/// A key encapsulation, any part of which can be made invalid.
 #[derive(Debug, Clone)]
 pub struct Encapsulation {
-    /// What travels.
+    /// The encapsulated key, as sent.
     pub enc: Vec<u8>,
     shared: [u8; 32],
 }
 
 impl Encapsulation {
-    /// To a public key, with 64 bytes of randomness.
+    /// Encapsulates to a public key, using 64 bytes of randomness.
     ///
     /// # Errors
-    /// By SEA-04; a share of low order is not looked at, so that a fault can be made of it.
+    ///
+    /// According to SEA-04. A low-order share is not rejected, so that cases can use one.
     pub fn new(public: &[u8], eseed: &[u8; 64]) -> Taken<Self> {
         let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
         Self::with_share(public, eseed, &x25519_public(&e))
     }
 
-    /// The same with another X25519 share in `enc` than the one that belongs to the secret.
+    /// The same, with an X25519 share in `enc` that does not match the secret.
     ///
     /// # Errors
-    /// By SEA-04.
+    ///
+    /// According to SEA-04.
     pub fn with_share(public: &[u8], eseed: &[u8; 64], share: &[u8; 32]) -> Taken<Self> {
         check_public(public)?;
         let (m, e) = eseed.split_at(32);
@@ -147,13 +151,13 @@ impl Encapsulation {
         let (ss_m, ct_m) = key.encap_deterministic(&m).map_err(|_| rule("SEA-04: invalid key"))?;
         let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
         let low = share != &x25519_public(&e.try_into().expect("half of 64"));
-        // Whoever sends a share of low order knows that the result is zeros.
+        // The sender of a low-order share knows that the result is all zeros.
         let ss_x = if low { [0; 32] } else { x25519(&e.try_into().expect("half of 64"), &pk_x) };
         let shared = combine(ss_m.unprotected_as_ref(), &ss_x, share, &pk_x);
         Ok(Self { enc: join(&[ct_m.as_ref(), share]), shared })
     }
 
-    /// Ciphertext and tag.
+    /// Encrypts, returning ciphertext and tag.
     #[must_use]
     pub fn seal(&self, info: &[u8], aad: &[u8], plain: &[u8]) -> Vec<u8> {
         let (key, nonce) = key_schedule(&self.shared, info);
@@ -161,9 +165,9 @@ impl Encapsulation {
     }
 }
 
-/// The signed bytes' fields, right or wrong.
+/// The fields of a signed message, valid or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // drawn in spec/seal.md
+#[allow(missing_docs)] // see spec/seal.md
 pub struct Signed {
     pub layout: u8,
     pub audience_kind: u8,
@@ -179,7 +183,7 @@ pub struct Signed {
 }
 
 impl Signed {
-    /// All bytes.
+    /// Encodes the signed bytes.
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         join(&[
@@ -196,9 +200,10 @@ impl Signed {
         ])
     }
 
-    /// Reads the fields; nothing is judged but the layout (SEA-23).
+    /// Parses the fields, checking only the layout (SEA-23).
     ///
     /// # Errors
+    ///
     /// `decode`.
     pub fn read(bytes: &[u8]) -> Taken<Self> {
         let mut reader = Reader::new(bytes);
@@ -221,7 +226,7 @@ impl Signed {
         })
     }
 
-    /// The message's name (SEA-11).
+    /// Returns the message id (SEA-11).
     #[must_use]
     pub fn message_id(&self) -> [u8; 32] {
         let (sender, audience) = (BASE64.encode(&self.sender), BASE64.encode(&self.audience));
@@ -229,19 +234,19 @@ impl Signed {
     }
 }
 
-/// The hash that receipts name (SEA-12).
+/// Returns the hash that receipts contain (SEA-12).
 #[must_use]
 pub fn signed_hash(signed: &[u8]) -> [u8; 32] {
     hash("signed-hash", &[signed])
 }
 
-/// The sender's signature (SEA-10).
+/// Returns the sender's signature (SEA-10).
 #[must_use]
 pub fn sign_message(seed: &[u8; 32], signed: &[u8]) -> [u8; 64] {
     sign(seed, "sign/message", &[signed])
 }
 
-/// The plaintext of the seal: the smallest bucket that holds it, filled with zeros.
+/// Returns the seal's plaintext, zero-padded to the smallest bucket that fits.
 #[must_use]
 pub fn plaintext(purge_key: &[u8; 32], signed: &[u8], signature: &[u8; 64]) -> Vec<u8> {
     let length = (signed.len() as u32).to_be_bytes();
@@ -251,16 +256,17 @@ pub fn plaintext(purge_key: &[u8; 32], signed: &[u8], signature: &[u8; 64]) -> V
     plain
 }
 
-/// The `info` of an envelope's seal (SEA-02).
+/// Returns the `info` of an envelope's seal (SEA-02).
 #[must_use]
 pub fn info(header: &[u8]) -> Vec<u8> {
     [label("seal").as_slice(), header].concat()
 }
 
-/// Seals a plaintext into an envelope whose other fields stand.
+/// Seals a plaintext into an envelope whose other fields are already set.
 ///
 /// # Errors
-/// By SEA-04.
+///
+/// According to SEA-04.
 pub fn seal_into(
     envelope: &mut Envelope,
     public: &[u8],
@@ -281,22 +287,23 @@ pub fn seal_into(
 /// A message that passed every check of section 5.
 #[derive(Debug, Clone)]
 pub struct Opened {
-    /// What lets holders forget the envelope.
+    /// The key that lets holders purge the envelope.
     pub purge_key: [u8; 32],
-    /// What was signed.
+    /// The signed bytes.
     pub signed_bytes: Vec<u8>,
-    /// Its fields.
+    /// Their fields.
     pub signed: Signed,
-    /// By the sender.
+    /// The sender's signature.
     pub signature: [u8; 64],
-    /// What the body says.
+    /// The parsed body.
     pub body: Body,
 }
 
-/// Opens as the owner of `key`, whose identity is `me`, by section 5 in its order.
+/// Opens an envelope as the owner of `key` with identity `me`, following section 5 in order.
 ///
 /// # Errors
-/// Of each class but `policy`.
+///
+/// Any class except `policy`.
 pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> Taken<Opened> {
     if envelope.suite != 1 {
         return Err(sealed("SEA-15: unknown suite"));

@@ -5,15 +5,16 @@ use ed25519_dalek::SigningKey;
 use super::Taken;
 use super::crypto::{hash, keyed, label, public, valid_key, x25519};
 
-/// How many there are in message 2.
+/// Number of tags in message 2.
 pub const COUNT: usize = 48;
-/// Bytes of one.
+/// Size of a tag.
 pub const BYTES: usize = 8;
 
-/// `pair`: what the owner of an identity seed has in common with another identity.
+/// Computes `pair`, the secret that the owner of an identity seed shares with another identity.
 ///
 /// # Errors
-/// `rule` when that is no key.
+///
+/// `rule` if the other key is invalid.
 pub fn pair(seed: &[u8; 32], other: &[u8; 32]) -> Taken<[u8; 32]> {
     let theirs = valid_key(other)?.to_montgomery().to_bytes();
     let shared = x25519(&SigningKey::from_bytes(seed).to_scalar_bytes(), &theirs);
@@ -22,14 +23,14 @@ pub fn pair(seed: &[u8; 32], other: &[u8; 32]) -> Taken<[u8; 32]> {
     Ok(hash("link-pair", &[&shared, low, high]))
 }
 
-/// `tag`, on the link with these shares, the initiator's first.
+/// Computes `tag` for the link with these shares, the initiator's first.
 #[must_use]
 pub fn tag(pair: &[u8; 32], shares: [&[u8; 32]; 2]) -> [u8; BYTES] {
     let hash = keyed(pair, &[&label("link-tag"), shares[0], shares[1]]);
     hash[..BYTES].try_into().expect("8 of 32")
 }
 
-/// Whether this tag is one of those in the payload of a message 2.
+/// Returns true if the payload of a message 2 contains this tag.
 #[must_use]
 pub fn is_in(payload: &[u8], tag: &[u8; BYTES]) -> bool {
     let list = payload.first().map_or(0, |count| 1 + 2 * usize::from(*count));

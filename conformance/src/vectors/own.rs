@@ -1,4 +1,4 @@
-//! The vectors' answers of this suite's own stack.
+//! Answers vectors with the suite's own stack.
 
 mod frames;
 mod sealed;
@@ -16,7 +16,7 @@ use crate::stack::noise::Role;
 use crate::stack::relay::{Authority, Info, PullProof, RelayEntry};
 use crate::stack::{Taken, beacon, crypto, decode, drop, proofs, recovery, relay, rule, tags, v1};
 
-/// What the suite's stack says to a vector's input.
+/// Returns the stack's result for a vector's input.
 #[must_use]
 pub fn answer(object: &str, input: &Value) -> Answer {
     let input = Input(input);
@@ -48,7 +48,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
     }
 }
 
-/// A vector's input, read leniently: what is missing is empty.
+/// A vector's input, read leniently: missing fields are empty.
 struct Input<'a>(&'a Value);
 
 impl Input<'_> {
@@ -60,7 +60,7 @@ impl Input<'_> {
         HEXLOWER.decode(self.text(name).as_bytes()).unwrap_or_default()
     }
 
-    /// Bytes of a fixed length; others give zeros, which no vector wants.
+    /// Returns a fixed-length field. A wrong length gives zeros, which no vector expects.
     fn array<const N: usize>(&self, name: &str) -> [u8; N] {
         self.bytes(name).try_into().unwrap_or([0; N])
     }
@@ -69,7 +69,7 @@ impl Input<'_> {
         self.0[name].as_u64().unwrap_or_default()
     }
 
-    /// A `u64` that is written as 8 bytes.
+    /// Returns a `u64` that is encoded as 8 bytes.
     fn big(&self, name: &str) -> u64 {
         u64::from_be_bytes(self.array(name))
     }
@@ -375,7 +375,7 @@ fn relay_object(input: &Input<'_>) -> Taken<Value> {
     }
 }
 
-/// A message of `relay.proto`, read and written anew.
+/// Decodes and re-encodes a message of `relay.proto`.
 fn rpc(input: &Input<'_>) -> Taken<Value> {
     fn again<M: prost::Message + Default>(bytes: &[u8]) -> Taken<Value> {
         let message = M::decode(bytes).map_err(|_| decode("CNV-18: it does not parse"))?;

@@ -1,6 +1,6 @@
-//! The vectors against any program that answers on its standard output, so that an
-//! implementer can start before there is a socket. The lines are described in
-//! `spec/annex-targets.md`, section 8.
+//! Runs the vectors against any program that answers on standard output, so that an implementer can
+//! start before having any networking. The line protocol is described in `spec/annex-targets.md`,
+//! section 8.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -13,25 +13,25 @@ use tokio::time::timeout;
 use super::{Answer, FILES, Vector, all, difference, own};
 use crate::verdict::Exit;
 
-/// What a program says of an object or operation that it does not have.
+/// A program's answer for an object or operation that it does not implement.
 pub const UNSUPPORTED: &str = "unsupported";
 
-/// How long one answer may take.
+/// Timeout for one answer.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// What came of it.
+/// The results of a run.
 #[derive(Debug, Default)]
 pub struct Tally {
-    /// How many vectors agree.
+    /// Number of vectors that match.
     pub agreed: usize,
-    /// How many the program said that it has no part for.
+    /// Number of vectors that the program reported as unsupported.
     pub unsupported: usize,
-    /// A line for each that differs.
+    /// One line for each vector that differs.
     pub differing: Vec<String>,
 }
 
 impl Tally {
-    /// One line.
+    /// Returns a one-line summary.
     #[must_use]
     pub fn summary(&self) -> String {
         format!(
@@ -43,7 +43,7 @@ impl Tally {
         )
     }
 
-    /// How the run ends.
+    /// Returns the exit status of the run.
     #[must_use]
     pub fn exit(&self) -> Exit {
         match (self.differing.len(), self.agreed) {
@@ -54,22 +54,24 @@ impl Tally {
     }
 }
 
-/// A program that is asked line by line.
+/// A program under test, queried line by line.
 struct Asked {
-    /// Ends with this value.
+    /// Killed on drop.
     _child: Child,
     questions: ChildStdin,
     answers: Lines<BufReader<ChildStdout>>,
     count: u64,
 }
 
-/// Asks a program everything.
+/// Runs all vectors against a program.
 ///
 /// # Errors
-/// A line when it cannot be started, ends early, or answers something that is no answer.
+///
+/// A one-line message if it cannot be started, exits early, or gives a malformed answer.
 pub async fn run(command: &str) -> Result<Tally, String> {
     let mut asked = Asked::start(command)?;
-    // What does not exist: a program that knows it is believed nowhere else.
+    // Probe with a nonexistent object. If the program claims to know it, its "unsupported" answers
+    // are not trusted.
     let probe = asked.ask("no-such-object-5f0c", &json!({})).await?;
     let honest = probe.verdict == UNSUPPORTED;
     let mut tally = Tally::default();
@@ -135,10 +137,11 @@ impl Asked {
     }
 }
 
-/// The suite's own stack as such a program: one line in, one line out.
+/// Answers one query line with the suite's own stack.
 ///
 /// # Errors
-/// When the line is no question.
+///
+/// If the line is not a valid query.
 pub fn answer(line: &str) -> Result<String, String> {
     let question: Value = serde_json::from_str(line).map_err(|error| error.to_string())?;
     let object = question["object"].as_str().ok_or("no object")?;

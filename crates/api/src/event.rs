@@ -1,4 +1,4 @@
-//! What a node tells whoever listens.
+//! Events that a node emits to its subscribers.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,38 +6,38 @@ use super::protocol::{
     ContactLine, Elsewhere, MessageLine, RelayState, RequestedLine, Safety, Unreached, to_line,
 };
 
-/// Something that happened, with the time at this node.
+/// An event with its local timestamp.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventLine {
-    /// When, by this node's clock.
+    /// The time on this node's clock.
     pub at: u64,
-    /// What.
+    /// The event.
     #[serde(flatten)]
     pub event: NodeEvent,
 }
 
 impl EventLine {
-    /// The line, with its newline.
+    /// Serialises the line, including its newline.
     pub fn to_line(&self) -> Vec<u8> {
         to_line(self)
     }
 }
 
-/// What happened.
+/// An event emitted by a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum NodeEvent {
-    /// The node runs. Sent first to everybody who listens.
+    /// The node is running. Every subscriber receives this first.
     Ready {
-        /// The TCP port of links; 0 without a network.
+        /// The TCP port for links; 0 without a network.
         port: u16,
-        /// The own identity.
+        /// The local identity.
         identity: String,
-        /// This start of the node.
+        /// The id of this run of the node.
         instance: String,
     },
-    /// A message came and is durable here.
+    /// A message was received and durably stored.
     Received {
         /// The message.
         message: Box<MessageLine>,
@@ -48,186 +48,186 @@ pub enum NodeEvent {
         message_id: String,
         /// Its recipient.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
         /// The state.
         state: String,
-        /// With state `handed`: how many peers have stored it.
+        /// For state `handed`, the number of peers that have stored the message.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         peers: Option<u32>,
     },
-    /// Somebody is linked.
+    /// A peer has linked.
     PeerUp {
-        /// Who, proved.
+        /// The peer's authenticated identity.
         identity: String,
-        /// What the user calls them; absent for a stranger.
+        /// The contact's local name; absent for a stranger.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         contact: Option<String>,
     },
-    /// Nobody of this identity is linked any more.
+    /// The last link to this identity has closed.
     PeerDown {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What the user calls them; absent for a stranger.
+        /// The contact's local name; absent for a stranger.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         contact: Option<String>,
     },
-    /// A linked person's card was read.
+    /// A linked peer's card was received.
     PeerNamed {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What they call themselves.
+        /// The peer's self-chosen name.
         own_name: String,
     },
-    /// A contact has a number behind their name, because another one is called so.
+    /// A number was appended to a contact's name because another contact has that name.
     NameTaken {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What they are called now.
+        /// The assigned name.
         name: String,
-        /// The name that was wanted.
+        /// The requested name.
         wanted: String,
     },
     /// A linked stranger has accepted us as a contact.
     WantsContact {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What they call themselves.
+        /// The peer's self-chosen name.
         own_name: String,
     },
-    /// Somebody asks to be a contact, or asks anew.
+    /// A contact request arrived or was repeated.
     ContactRequest {
-        /// What they ask with.
+        /// The request.
         request: RequestedLine,
     },
     /// A contact was added or changed.
     Contact {
-        /// As they stand now.
+        /// The contact's current state.
         contact: ContactLine,
     },
-    /// A contact's key was lost or stolen, and they have another one: name and conversation
-    /// stay, and the safety number is to be compared anew. `contact` for them comes before,
-    /// `contact_removed` for the identity that is over behind it.
+    /// A contact replaced a lost or stolen key. Name and conversation are kept, and the safety
+    /// number must be compared again. Preceded by `contact` for the new identity and followed by
+    /// `contact_removed` for the old one.
     ContactMoved {
-        /// Who they are now.
+        /// The new identity.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
-        /// Who they were.
+        /// The previous identity.
         before: String,
     },
-    /// A contact has given up their key and has no other: they are blocked.
+    /// A contact revoked their key without a successor and is now blocked.
     ContactRevoked {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
     },
-    /// Somebody else, too, has proved with a contact's paper that they are that contact: one of
-    /// the two has stolen it. Nothing has changed.
+    /// A second identity has claimed to succeed a contact, also with a valid proof from the
+    /// recovery sheet. One of the two has stolen the sheet. Nothing was changed.
     PlaceClaimed {
         /// The contact.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
-        /// Who else says so.
+        /// The second claimant.
         by: String,
     },
-    /// Messages of a contact have not come; 0 when all are here.
+    /// The number of messages missing from a contact; 0 once all have arrived.
     Gap {
-        /// Who wrote them.
+        /// The sender.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
-        /// How many.
+        /// The number of missing messages.
         missing: u64,
     },
-    /// A contact has asked for messages that they had confirmed, and these went out again.
+    /// A contact requested messages they had already confirmed, and these were resent.
     SentAgain {
-        /// Who asked.
+        /// The contact's identity.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
-        /// How many.
+        /// The number of resent messages.
         count: u64,
     },
-    /// A contact writes so much that it is not all stored at once.
+    /// A contact exceeded the rate limit, so not all their messages are stored immediately.
     TooMuch {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
     },
-    /// Somebody is no contact any more, and not blocked.
+    /// A contact was removed without being blocked.
     ContactRemoved {
-        /// Who.
+        /// The peer's identity.
         identity: String,
     },
-    /// A contact's clock and ours are apart.
+    /// Clock skew with a contact was detected.
     ClockDiffers {
-        /// Who.
+        /// The peer's identity.
         identity: String,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
         /// Their clock minus ours, in milliseconds.
         offset_ms: i64,
     },
-    /// The settings name no relay; answers come to this one, of the invite by which
-    /// somebody was added.
+    /// No relay is configured, so replies will arrive at this relay, taken from the invite of an
+    /// added contact.
     RelayAdopted {
-        /// Where it is.
+        /// The relay's address.
         relay: String,
     },
-    /// A relay of the settings is connected and has proved its key.
+    /// A configured relay is connected and authenticated.
     RelayUp {
-        /// As it stands in the settings.
+        /// The URL as written in the settings.
         url: String,
     },
-    /// A relay of the settings is not to be had any more, or not yet; it is tried
-    /// again and again. Comes anew when the reason is another one.
+    /// A configured relay is unavailable, and the node keeps retrying. Emitted again when the
+    /// reason changes.
     RelayDown {
-        /// As it stands in the settings.
+        /// The URL as written in the settings.
         url: String,
-        /// How it stands with it: any state but `up`.
+        /// The relay's state; never `up`.
         state: RelayState,
-        /// Why it is not reached or not used, where that is known.
+        /// The reason it is unreachable or unused, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reason: Option<Unreached>,
     },
     /// The state of a relay that is not in the settings has changed. The request `contact_relays`
     /// gives the details.
     ContactRelay {},
-    /// A relay refused a message because its clock and ours are apart.
+    /// A relay rejected a message because of clock skew.
     RelayClockDiffers {
-        /// As it stands in the settings; absent for a relay of somebody else's.
+        /// The URL as written in the settings; absent for another user's relay.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         url: Option<String>,
         /// Its clock minus ours, in milliseconds.
         offset_ms: i64,
     },
-    /// The profile is in use in another place, too: what comes is shown in one of them.
+    /// The profile is also in use elsewhere. Each incoming message appears in only one copy.
     ProfileElsewhere {
-        /// How that is known; absent when nothing has said so for a while.
+        /// The evidence; absent if there has been none for a while.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         how: Option<Elsewhere>,
     },
-    /// Something about Safety, Tor or the networks has changed.
+    /// The state of Safety, Tor or the networks has changed.
     Safety(Box<Safety>),
-    /// The store cannot take anything at the moment.
+    /// The store currently cannot be written.
     StoreFailed {
-        /// One line: what is wrong and what to do.
+        /// One line with the cause and the remedy.
         message: String,
     },
-    /// The store takes everything again.
+    /// The store is writable again.
     StoreWorks,
-    /// The listener was too slow and has missed events.
+    /// The subscriber was too slow and missed events.
     Missed {
-        /// How many.
+        /// The number of resent messages.
         count: u64,
     },
-    /// The node ends; the last event.
+    /// The node is stopping. This is the last event.
     Stopped,
-    /// Something that this version has no word for.
+    /// An event unknown to this version.
     #[serde(other)]
     Other,
 }

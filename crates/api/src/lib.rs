@@ -13,5 +13,5 @@
 pub mod event;
 pub mod protocol;
 
-/// The longest request line, its newline not counted.
+/// The maximum length of a request line, excluding the newline.
 pub const LINE_BYTES_MAX: usize = 1024 * 1024;

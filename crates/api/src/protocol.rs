@@ -1,4 +1,4 @@
-//! Requests, answers and errors of the control socket.
+//! Requests, responses and errors of the control socket.
 
 mod answers;
 mod delivery;
@@ -25,102 +25,100 @@ pub use safety::{
 };
 pub use settings::{RelaySetting, SettingsLine};
 
-/// Text in one answer to [`Request::History`]; what is left out comes with the next page.
+/// Maximum text in one response to [`Request::History`]. The rest follows on the next page.
 pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Something that a user or a program asks of a node.
+/// A request to a node.
 ///
-/// `who` and `to` are a contact's name (any case; it must be the only one), a
-/// `mesh:` address, or at least eight hexadecimal digits of the identity.
+/// `who` and `to` accept a contact's name (case-insensitive, must be unique), a `mesh:` address, or
+/// at least eight hexadecimal digits of the identity.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum Request {
-    /// How the node is: [`Status`].
+    /// Get the node's status: [`Status`].
     Status,
-    /// What it has noticed of its surroundings: [`Diagnosis`].
+    /// Get network diagnostics: [`Diagnosis`].
     Diagnose,
-    /// The own address, to be given to others: [`Address`].
+    /// Get the local address to share with others: [`Address`].
     Address,
-    /// Another address from now on: those that were given to others lead nowhere any more.
-    /// The same answer.
+    /// Replace the local address, invalidating those already shared. Same response.
     RenewAddress,
-    /// The own contact card: [`OwnCard`].
+    /// Get the local contact card: [`OwnCard`].
     OwnCard,
-    /// Everybody who is or was a contact: [`Response::Contacts`].
+    /// List current and former contacts: [`Response::Contacts`].
     Contacts,
-    /// One contact: [`Response::Contact`].
+    /// Get one contact: [`Response::Contact`].
     Contact {
-        /// Whom.
+        /// The contact.
         who: String,
     },
-    /// Accept somebody as a contact: [`Response::Contact`].
+    /// Add a contact: [`Response::Contact`].
     Add {
-        /// A `mesh:` address, or hexadecimal digits of somebody who is nearby.
+        /// A `mesh:` address, or hexadecimal digits of a nearby peer's identity.
         address: String,
-        /// What to call them; without it the name of their card.
+        /// The local name. Defaults to the name in their card.
         #[serde(default)]
         name: String,
-        /// What to say to them with it, at most 1,024 bytes.
+        /// A message to send with the request, at most 1,024 bytes.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         text: String,
     },
-    /// Who asks to be a contact: [`Response::Requests`].
+    /// List incoming contact requests: [`Response::Requests`].
     Requests,
-    /// Accept somebody who asks: [`Response::Contact`].
+    /// Accept a contact request: [`Response::Contact`].
     Accept {
-        /// Whom: at least eight digits of the identity.
+        /// At least eight digits of the requester's identity.
         who: String,
-        /// What to call them; without it the name of their card.
+        /// The local name. Defaults to the name in their card.
         #[serde(default)]
         name: String,
     },
-    /// Forget somebody's request; they are not told: [`Response::Done`].
+    /// Discard a contact request without notifying the requester: [`Response::Done`].
     Decline {
-        /// Whose: at least eight digits of the identity.
+        /// At least eight digits of the requester's identity.
         who: String,
     },
-    /// Take in a contact card from a file: [`Response::Contact`].
+    /// Import a contact card from a file: [`Response::Contact`].
     Import {
         /// The card's bytes in base64.
         card: String,
-        /// What to call them; without it the name of the card.
+        /// The local name. Defaults to the name in the card.
         #[serde(default)]
         name: String,
     },
-    /// Call a contact something else: [`Response::Contact`].
+    /// Rename a contact: [`Response::Contact`].
     Rename {
-        /// Whom.
+        /// The contact.
         who: String,
         /// The new name.
         name: String,
     },
-    /// Let nothing of theirs in: [`Response::Contact`].
+    /// Block everything from an identity: [`Response::Contact`].
     Block {
-        /// Whom; need not be a contact.
+        /// The identity to block. Need not be a contact.
         who: String,
     },
-    /// Let their messages in again: [`Response::Contact`], or [`Response::Done`] for
-    /// somebody who was no contact.
+    /// Unblock an identity: [`Response::Contact`], or [`Response::Done`] if it was not a contact.
     Unblock {
-        /// Whom.
+        /// The contact.
         who: String,
     },
-    /// Make a contact a stranger again: [`Response::Done`].
+    /// Remove a contact: [`Response::Done`].
     Remove {
-        /// Whom.
+        /// The contact.
         who: String,
     },
-    /// Note whether the safety number was compared: [`Response::Contact`].
+    /// Mark a contact's safety number as verified or unverified: [`Response::Contact`].
     Verify {
-        /// Whom.
+        /// The contact.
         who: String,
-        /// Whether it is the same on both sides.
+        /// True if the number matches on both sides.
         yes: bool,
     },
-    /// The number to compare with somebody: [`SafetyNumber`].
+    /// Get the safety number to compare with a contact: [`SafetyNumber`].
     SafetyNumber {
-        /// With whom.
+        /// The contact.
         who: String,
     },
     /// The relays in a contact's card and their state: [`Response::ContactRelays`].
@@ -128,121 +126,119 @@ pub enum Request {
         /// The contact.
         who: String,
     },
-    /// Who is linked right now: [`Response::Nearby`].
+    /// List the currently linked peers: [`Response::Nearby`].
     Nearby,
-    /// Write a text to a contact: [`Queued`].
+    /// Send a text message to a contact: [`Queued`].
     Send {
-        /// To whom.
+        /// The recipient.
         to: String,
         /// The text.
         text: String,
     },
-    /// The newest message with each person: [`Response::Chats`].
+    /// List the newest message of each conversation: [`Response::Chats`].
     Chats,
-    /// Messages, newest first: [`Response::History`]. A conversation reads in its own
-    /// order; without `with`, or with `after`, they come in the order in which they were
-    /// stored, by row.
+    /// List messages, newest first: [`Response::History`]. A conversation is returned in
+    /// conversation order. Without `with`, or with `after`, messages are in storage order, by row.
     History {
-        /// With whom; without it, with everybody.
+        /// The contact. Defaults to all conversations.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         with: Option<String>,
-        /// Only what stands above this row.
+        /// Only messages positioned above this row.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         before: Option<u64>,
-        /// Only what stands below this row, and of that the first.
+        /// Only the first messages positioned below this row.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         below: Option<u64>,
-        /// Only what was stored after this row, wherever it stands, and of that the first.
-        /// Not together with `below`.
+        /// Only the first messages stored after this row, regardless of position. Cannot be
+        /// combined with `below`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         after: Option<u64>,
-        /// How many; 50 without it, at most 500.
+        /// The page size: 50 by default, at most 500.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         limit: Option<usize>,
         /// Only messages with all of these words.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         search: Option<String>,
     },
-    /// One message with its evidence: [`Response::Message`].
+    /// Get one message with its delivery evidence: [`Response::Message`].
     Message {
-        /// Its id. On the line `message_id`: `id` is the line's own number.
+        /// The message id. Serialised as `message_id`, because `id` is the request id.
         #[serde(rename = "message_id")]
         id: String,
     },
     /// Stop trying to deliver a message: [`Response::Done`].
     Cancel {
-        /// Its id. On the line `message_id`: `id` is the line's own number.
+        /// The message id. Serialised as `message_id`, because `id` is the request id.
         #[serde(rename = "message_id")]
         id: String,
     },
-    /// The user has seen a message: [`Response::Done`].
+    /// Mark a message as read: [`Response::Done`].
     MarkRead {
-        /// Its id. On the line `message_id`: `id` is the line's own number.
+        /// The message id. Serialised as `message_id`, because `id` is the request id.
         #[serde(rename = "message_id")]
         id: String,
     },
-    /// Change the own name in cards: [`Response::Done`].
+    /// Change the user's name in cards: [`Response::Done`].
     SetName {
         /// The new name; may be empty.
         name: String,
     },
     /// Change who may see this node: [`Response::Done`].
     Visibility {
-        /// Who.
+        /// The new visibility.
         value: Visible,
     },
-    /// Keep a note of a program's own in the profile, sealed, in place of the one that was
-    /// there: [`Response::Done`].
+    /// Store a client-defined note, sealed, in the profile, replacing any previous value:
+    /// [`Response::Done`].
     Keep {
-        /// Its name: 1 to 64 of `a` to `z`, `0` to `9`, `.`, `_` and `-`.
+        /// The note's key: 1 to 64 characters from `a` to `z`, `0` to `9`, `.`, `_` and `-`.
         key: String,
-        /// The note, at most 256 KiB; an empty one is forgotten.
+        /// The note, at most 256 KiB. An empty text deletes it.
         text: String,
     },
-    /// A note that was kept: [`Response::Kept`].
+    /// Get a stored note: [`Response::Kept`].
     Kept {
-        /// Its name.
+        /// The note's key.
         key: String,
     },
-    /// What `settings.toml` says: [`SettingsLine`].
+    /// Get the contents of `settings.toml`: [`SettingsLine`].
     Settings,
     /// Change one value in `settings.toml`: [`SettingsLine`].
     Set {
-        /// Section and key, `network.tcp_port`.
+        /// Section and key, such as `network.tcp_port`.
         key: String,
-        /// What the file may say there; null for the default.
+        /// A value that is valid for the key, or null for the default.
         #[serde(deserialize_with = "settings::without_fractions")]
         value: Value,
     },
-    /// Have one more relay of one's own: [`SettingsLine`].
+    /// Add a relay to the settings: [`SettingsLine`].
     AddRelay {
-        /// Where it is, `https://relay.example:8443`.
+        /// The relay's URL, such as `https://relay.example:8443`.
         url: String,
-        /// Whether others may listen on the way to it.
+        /// True to allow a connection that is open to eavesdropping.
         #[serde(default)]
         insecure: bool,
     },
-    /// Leave a relay of one's own: [`SettingsLine`].
+    /// Remove a relay from the settings: [`SettingsLine`].
     RemoveRelay {
-        /// As it stands in the settings.
+        /// The URL as written in the settings.
         url: String,
     },
-    /// How it stands with Safety: [`Safety`].
+    /// Get the state of Safety: [`Safety`].
     Safety,
-    /// Switch Safety on or off, now and for later starts: [`Safety`] as it stands then.
-    /// Connections are closed after that, and an event says when it is done.
+    /// Switch Safety on or off and persist the choice: [`Safety`] with the state at that moment.
+    /// Connections are closed afterwards, and an event signals completion.
     SetSafety {
-        /// Whether it is to be on.
+        /// True to switch it on.
         on: bool,
     },
-    /// Let every connection through Tor begin anew, on another way through it:
-    /// [`Safety`].
+    /// Restart every Tor connection on a new circuit: [`Safety`].
     NewCircuits,
-    /// Trust the network on which an interface is now, or trust it no more: [`Safety`].
+    /// Trust or distrust an interface's current network: [`Safety`].
     Trust {
-        /// The interface, `wlan0`.
+        /// The interface, such as `wlan0`.
         interface: String,
-        /// Whether to trust it.
+        /// True to trust it.
         yes: bool,
     },
     /// Connect to an address now: [`Dialled`].
@@ -250,36 +246,36 @@ pub enum Request {
         /// An IP address and a port, `192.0.2.7:45454` or `[2001:db8::7]:45454`.
         address: String,
     },
-    /// Send events on this connection from now on: [`Response::Done`].
+    /// Subscribe this connection to events: [`Response::Done`].
     Events,
-    /// End the node: [`Response::Done`], then the connection closes.
+    /// Stop the node: [`Response::Done`], then the connection closes.
     Stop,
 }
 
-/// Who may see that a node is there.
+/// The visibility of a node on the network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Visible {
     /// Everyone on the network.
     Everyone,
-    /// Contacts, and whoever this node finds first.
+    /// Contacts, and peers that this node discovers first.
     Contacts,
-    /// Nobody.
+    /// Hidden from everyone.
     Nobody,
 }
 
-/// Why a request was not carried out. Nothing has changed then.
+/// The reason a request failed. A failed request changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{message}")]
 pub struct RequestError {
-    /// What a program can decide by.
+    /// The machine-readable error kind.
     pub kind: ErrorKind,
-    /// One line for a person: what is wrong and what to do.
+    /// One human-readable line with the cause and the remedy.
     pub message: String,
 }
 
 impl RequestError {
-    /// An error with its line.
+    /// Creates an error.
     pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
         Self { kind, message: message.into() }
     }
@@ -294,15 +290,15 @@ pub enum ErrorKind {
     BadRequest,
     /// The line is longer than [`super::LINE_BYTES_MAX`].
     TooLong,
-    /// Nobody is meant by this `who`.
+    /// `who` matches no identity.
     UnknownWho,
-    /// More than one is meant by this `who`.
+    /// `who` matches more than one identity.
     AmbiguousWho,
     /// The address has a typing error or is of another kind.
     BadAddress,
     /// Not a contact.
     NotAContact,
-    /// The own identity.
+    /// The target is the local identity.
     Yourself,
     /// The contact is blocked.
     Blocked,
@@ -310,55 +306,56 @@ pub enum ErrorKind {
     TextTooLong,
     /// The text is empty.
     TextEmpty,
-    /// Not a name.
+    /// The name is invalid.
     BadName,
-    /// Not a contact card, or one whose signature does not hold.
+    /// The card is malformed or its signature is invalid.
     BadCard,
-    /// An older card than the one at hand.
+    /// The card is older than the stored one.
     CardOutdated,
     /// No such message.
     NoSuchMessage,
-    /// Nobody of this identity asks to be a contact.
+    /// There is no contact request from this identity.
     NoSuchRequest,
-    /// Nobody answered at the address.
+    /// No peer answered at the address.
     NotReached,
-    /// The node works without a network.
+    /// The node runs without a network.
     Offline,
     /// No interface of this name is on a network.
     NoSuchNetwork,
-    /// The store cannot take it; nothing was promised.
+    /// The store write failed, and nothing was committed.
     StoreFailed,
     /// New secrets for contacts could not be written.
     KeysFailed,
     /// The settings could not be written.
     SettingsFailed,
-    /// Not a setting, or not a value that it can have.
+    /// Unknown setting or invalid value.
     BadSetting,
-    /// The note could not be kept, or the one that was kept cannot be read.
+    /// The note could not be written or read.
     NoteFailed,
-    /// The node is ending.
+    /// The node is shutting down.
     Stopping,
-    /// As many programs talk to the node as there is room for.
+    /// The node has reached its limit of control connections.
     Busy,
-    /// Something that this version has no word for.
+    /// A kind unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// A request with the number that its answer bears.
+/// A request with the id that its response will carry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestLine {
     /// Chosen by the client.
     pub id: u64,
-    /// What is asked.
+    /// The request.
     pub request: Request,
 }
 
 impl RequestLine {
-    /// Reads one line.
+    /// Parses one line.
     ///
     /// # Errors
-    /// What is wrong with it, and its id where one could be read.
+    ///
+    /// The parse error, with the request id if it could be read.
     pub fn parse(line: &[u8]) -> Result<Self, (Option<u64>, RequestError)> {
         let bad = |id, why: String| {
             let why = one_line(&why);
@@ -379,7 +376,7 @@ impl RequestLine {
             .map_err(|error| bad(Some(id), error.to_string()))
     }
 
-    /// The line, with its newline.
+    /// Serialises the line, including its newline.
     pub fn to_line(&self) -> Vec<u8> {
         let mut value = to_value(&self.request);
         if let Value::Object(fields) = &mut value {
@@ -389,26 +386,25 @@ impl RequestLine {
     }
 }
 
-/// What is wrong with a line may quote it: that neither breaks a line nor moves a
-/// terminal's cursor, and has an end.
+/// Truncates a parse error and replaces its control characters. The error may quote the input,
+/// which must not break the line or move a terminal's cursor.
 fn one_line(why: &str) -> String {
     const CHARS_MAX: usize = 1_000;
     let shown = why.chars().take(CHARS_MAX);
     shown.map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect()
 }
 
-/// An answer with the number of its request; without one where the line that is
-/// answered had none.
+/// A response with its request's id, if the request line had one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AnswerLine<T> {
-    /// Of the request.
+    /// The request id.
     pub id: Option<u64>,
-    /// What came of it.
+    /// The result.
     pub outcome: Result<T, RequestError>,
 }
 
 impl AnswerLine<Response> {
-    /// The line, with its newline.
+    /// Serialises the line, including its newline.
     pub fn to_line(&self) -> Vec<u8> {
         let mut fields = Map::new();
         fields.insert("id".to_owned(), self.id.map_or(Value::Null, Value::from));
@@ -420,7 +416,7 @@ impl AnswerLine<Response> {
     }
 }
 
-/// Every type here is a plain object with string keys.
+/// Infallible, because every type here is a plain object with string keys.
 fn to_value(value: &impl Serialize) -> Value {
     serde_json::to_value(value).expect("the protocol's types are plain objects")
 }

@@ -1,4 +1,4 @@
-//! `tortalk chat`: a conversation on a terminal, or line by line.
+//! `tortalk chat`: a conversation on a terminal, or line by line from a pipe.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal as _};
@@ -30,22 +30,22 @@ mod piped;
 mod safety;
 mod screen;
 
-/// Earlier messages that are shown at the beginning, unread ones besides.
+/// Number of earlier messages shown at the start, in addition to unread ones.
 const EARLIER: u64 = 10;
-/// The most of them.
+/// Maximum number of earlier messages shown at the start.
 const EARLIER_MAX: u64 = 500;
-/// So many pages are looked through for older ones that came late.
+/// Maximum number of older pages searched for late unread messages.
 const PAGES_ABOVE_MAX: usize = 20;
-/// Columns of a word that is named because it is no command.
+/// Maximum width of an unknown command when it is quoted in an error.
 const COMMAND_COLUMNS: usize = 40;
-/// Where lines come from a file: how long its last ones may take.
+/// With piped input, the time to wait for the last lines to be delivered.
 const LAST_LINES_FOR: Duration = Duration::from_secs(10);
-/// How long whoever quits waits for a node that is to take their last words.
+/// On quitting, the time to wait for a node to accept pending texts.
 const LAST_WORDS_FOR: Duration = Duration::from_secs(3);
 
 const HELP: &str = "Press Enter to send, and /quit or Ctrl-D to exit. Type // to start a message \
                     with a slash. The arrow keys move the cursor and recall earlier lines.";
-/// Why what was written while no node was there is not sent.
+/// The error for texts that were entered while no node was running and were never sent.
 const HELD: &str = "torTalk has stopped, and the messages typed since then were not sent: start it \
                     with `tortalk run` and send them again";
 
@@ -84,34 +84,36 @@ struct Chat<'l, 'c> {
     link: &'l mut Link<'c>,
     contact: ContactLine,
     paper: Paper,
-    /// Own messages whose state can still change.
+    /// Outgoing messages whose state can still change.
     own: BTreeMap<String, MessageLine>,
-    /// Messages that were shown here.
+    /// Ids of the messages already shown.
     shown: BTreeSet<String>,
-    /// Texts that wait for a node.
+    /// Texts waiting for a node.
     held: Vec<Held>,
-    /// When this began.
+    /// The start time of this chat.
     since: u64,
-    /// All that was stored up to this row and belongs here was shown; `None` before the first.
+    /// Every message of this conversation stored up to this row has been shown. `None` before the
+    /// first.
     read_to: Option<u64>,
-    /// What was said last of Safety, while it keeps something from leaving.
+    /// The last Safety warning shown, while Safety blocks outgoing traffic.
     kept: Option<String>,
-    /// A line that looks like a command: whoever enters it again means it as a text.
+    /// A line that looks like a command. Entering it again sends it as text.
     asked_about: Option<String>,
-    /// Where lines come from a file or a program: what has become of them.
+    /// Counts of read and unsent lines, for piped input.
     lines: Lines,
 }
 
-/// A text that was entered while no node was there to take it.
+/// A text entered while no node was available.
 struct Held {
     text: String,
-    /// Its line in a file; 0 for what was typed.
+    /// Its line number in piped input; 0 if typed.
     line: u64,
-    /// Whether one was asked, and gone before it answered: it may have taken the text.
+    /// True if it was submitted to a node that exited before responding, and so may have been
+    /// accepted.
     asked: bool,
 }
 
-/// Whether to go on.
+/// Tells the input loop to continue or quit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Next {
     Go,
@@ -129,7 +131,7 @@ impl Chat<'_, '_> {
             done = self.wait_until(LAST_WORDS_FOR, |chat| chat.held.is_empty()).await.map(|_| ());
         }
         self.paper.draw(|screen| screen.leave())?;
-        // Somebody else has ended this while a line was being typed.
+        // The chat was interrupted while a line was being typed.
         let (before, after) = editor.text();
         if !(before.is_empty() && after.is_empty()) {
             self.paper.leave();
@@ -168,8 +170,7 @@ impl Chat<'_, '_> {
         Ok(())
     }
 
-    /// Goes on with what the node tells until something is so; `false` when that takes too
-    /// long.
+    /// Processes node events until a condition is true. Returns `false` on timeout.
     async fn wait_until(
         &mut self,
         within: Duration,
@@ -183,7 +184,7 @@ impl Chat<'_, '_> {
         Ok(true)
     }
 
-    /// Shows who this is and what was said before.
+    /// Shows the contact's status and the recent history.
     async fn greet(&mut self) -> Result<(), Trouble> {
         self.say_how_they_are()?;
         if self.contact.missing > 0 {
@@ -193,7 +194,7 @@ impl Chat<'_, '_> {
         self.earlier().await
     }
 
-    /// Shows what was said before.
+    /// Shows the recent history.
     async fn earlier(&mut self) -> Result<(), Trouble> {
         let limit = (EARLIER + self.contact.unread).min(EARLIER_MAX);
         let mut messages = self.page(None, None, limit).await?;
@@ -202,8 +203,8 @@ impl Chat<'_, '_> {
         self.read_to = Some(latest);
         let mut left: BTreeSet<u64> = messages.iter().map(|message| message.row).collect();
         for message in messages.into_iter().rev() {
-            // One by one: the node may be gone before the last. What was stored first need not
-            // be shown first.
+            // Advance one message at a time, because the node may exit before the last. Storage
+            // order can differ from display order.
             left.remove(&message.row);
             let next = left.first().map_or(latest, |row| row.saturating_sub(1));
             self.read_to = Some(next.min(latest));
@@ -212,7 +213,7 @@ impl Chat<'_, '_> {
         Ok(())
     }
 
-    /// What came late and was not seen stands further up: it is shown, too.
+    /// Adds late unread messages that sort above the loaded page.
     async fn look_above(&self, messages: &mut Vec<MessageLine>) -> Result<(), Trouble> {
         let is_unread = |message: &MessageLine| message.read == Some(false);
         let mut above = messages.last().map(|message| message.row);
@@ -228,8 +229,8 @@ impl Chat<'_, '_> {
         Ok(())
     }
 
-    /// A part of the conversation, newest first: the end, what stands above a row, or what
-    /// came next after a row, wherever it stands.
+    /// Fetches a page of the conversation, newest first: the end, the messages above a row, or
+    /// those stored after a row wherever they sort.
     async fn page(
         &self,
         before: Option<u64>,
@@ -245,19 +246,19 @@ impl Chat<'_, '_> {
         }
     }
 
-    /// Keys on the terminal.
+    /// Handles terminal input.
     async fn typed(&mut self, editor: &mut Editor, bytes: &[u8]) -> Result<Next, Failure> {
         let mut is_full = false;
         for action in editor.feed(bytes) {
             match action {
                 Action::Quit => return Ok(Next::Quit),
                 Action::Enter(line) => {
-                    // The line is off the screen before something is printed.
+                    // Clear the input line before anything is printed.
                     self.paper.draw(|screen| screen.prompt(("", "")))?;
                     match self.entered(&line).await? {
                         None => return Ok(Next::Quit),
                         Some(Taken::Yes) => {}
-                        // Nobody types a text twice because of an error.
+                        // Restore the text, so that an error does not force retyping it.
                         Some(Taken::No(failure)) => {
                             self.paper.notice(&failure.line)?;
                             editor.put_back(line);
@@ -279,7 +280,7 @@ impl Chat<'_, '_> {
         Ok(Next::Go)
     }
 
-    /// A line was entered; `None` to quit.
+    /// Handles an entered line. Returns `None` to quit.
     async fn entered(&mut self, line: &str) -> Result<Option<Taken>, Failure> {
         let asked_about = self.asked_about.take();
         match Meant::of(line) {
@@ -305,7 +306,7 @@ impl Chat<'_, '_> {
         self.paper.notice(HELP)
     }
 
-    /// Sends a text, or keeps it until there is a node again.
+    /// Sends a text, or queues it until a node is available again.
     async fn say(&mut self, text: String) -> Result<Taken, Failure> {
         if text.trim().is_empty() {
             return Ok(Taken::Yes);
@@ -329,7 +330,7 @@ impl Chat<'_, '_> {
         let Queued { message_id, state } = match self.link.request(request).await {
             Ok(Response::Queued(queued)) => queued,
             Ok(_) => return Err(Failure::strange_answer().into()),
-            // A text that the node does not take is no reason to end the conversation.
+            // A rejected text does not end the conversation.
             Err(Trouble::Failed(failure))
                 if failure.exit == Exit::Data || failure.kind == "store_failed" =>
             {
@@ -359,7 +360,8 @@ impl Chat<'_, '_> {
         Ok(Taken::Yes)
     }
 
-    /// What comes from the node. One that is gone meanwhile is waited for.
+    /// Handles an event from the node connection. If the node exits meanwhile, the chat waits for
+    /// the next one.
     async fn happened(&mut self, news: News) -> Result<(), Failure> {
         let done = match news {
             News::Event(line) => self.event(line).await,
@@ -373,7 +375,7 @@ impl Chat<'_, '_> {
         unless_gone(done)
     }
 
-    /// There is a node again: shows what was missed, and sends what was entered.
+    /// After reconnecting, shows the missed messages and sends the queued texts.
     async fn back(&mut self) -> Result<(), Trouble> {
         self.look_at_safety().await?;
         self.catch_up().await?;
@@ -398,7 +400,7 @@ impl Chat<'_, '_> {
         let me = self.contact.identity.clone();
         match event {
             NodeEvent::Received { message } if message.identity == me => {
-                // The history was read after it had come.
+                // Already shown from the history, which was read after it arrived.
                 if self.shown.contains(&message.message_id) {
                     return Ok(());
                 }
@@ -436,10 +438,10 @@ impl Chat<'_, '_> {
         Ok(())
     }
 
-    /// Shows what was written in another window since this one is open.
+    /// Shows a message that another client has sent since this chat started.
     async fn written_elsewhere(&mut self, id: String) -> Result<(), Trouble> {
         let answer = self.link.request(Request::Message { id: id.clone() }).await?;
-        // Asked for once only, also when it is an old one.
+        // Fetch it only once, even if it turns out to be old.
         self.shown.insert(id);
         match answer {
             Response::Message { message } if message.stored_at >= self.since => {
@@ -458,8 +460,7 @@ impl Chat<'_, '_> {
         })
     }
 
-    /// After events were missed: what was said meanwhile, and what has become of the
-    /// own messages.
+    /// After missed events, shows new messages and state changes of outgoing ones.
     async fn catch_up(&mut self) -> Result<(), Trouble> {
         for id in self.own.keys().cloned().collect::<Vec<_>>() {
             let answer = self.link.request(Request::Message { id }).await?;
@@ -471,7 +472,7 @@ impl Chat<'_, '_> {
         loop {
             let Some(read_to) = self.read_to else { return self.earlier().await };
             let mut missed = self.page(None, Some(read_to), EARLIER_MAX).await?;
-            // A node of an older version gives the latest ones, whatever was read.
+            // Older nodes return the latest messages regardless of the cursor.
             missed.retain(|message| message.row > read_to);
             if missed.is_empty() {
                 return Ok(());
@@ -479,7 +480,7 @@ impl Chat<'_, '_> {
             for message in missed.into_iter().rev() {
                 self.read_to = Some(message.row);
                 if !self.shown.contains(&message.message_id) {
-                    // It was taken, though the answer was lost.
+                    // The node accepted it, although the response was lost.
                     let is_it =
                         |held: &Held| held.asked && message.text.as_ref() == Some(&held.text);
                     if message.direction == "out"
@@ -540,20 +541,20 @@ impl Chat<'_, '_> {
     }
 }
 
-/// Whether the node has taken a text.
+/// The node's response to a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Taken {
     Yes,
     No(Failure),
 }
 
-/// What a line is.
+/// A parsed input line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Meant {
     Text(String),
     Quit,
     Help,
-    /// It begins with a slash, and no command is called so.
+    /// The line starts with a slash but is not a known command.
     Unknown(String),
 }
 
@@ -571,7 +572,7 @@ impl Meant {
     }
 }
 
-/// A node that is gone is no reason to end: [`Link::next`] tells of the next one.
+/// Ignores a lost node: [`Link::next`] reports the next one.
 fn unless_gone(done: Result<(), Trouble>) -> Result<(), Failure> {
     match done {
         Err(Trouble::Failed(failure)) => Err(failure),
@@ -579,7 +580,7 @@ fn unless_gone(done: Result<(), Trouble>) -> Result<(), Failure> {
     }
 }
 
-/// Where nothing was said yet that could go on.
+/// Converts an error before the conversation has started, when a lost node is fatal.
 fn ended(trouble: Trouble) -> Failure {
     match trouble {
         Trouble::Gone => Failure::world("torTalk has just stopped: try again"),

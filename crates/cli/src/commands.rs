@@ -1,4 +1,4 @@
-//! The commands, each in its own file.
+//! The subcommands, one per file.
 
 use std::fs::File;
 use std::io::{self, IsTerminal as _, Read as _, Write as _};
@@ -31,7 +31,8 @@ mod send;
 mod setting_issues;
 mod status;
 
-/// The largest input that is read as a whole; larger ones are refused unread.
+/// Maximum size of an input that is read whole. Larger ones are rejected without being read in
+/// full.
 const INPUT_BYTES_MAX: u64 = 1024 * 1024;
 
 pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failure> {
@@ -65,7 +66,7 @@ pub(crate) fn completions(shell: Shell) -> Result<(), Failure> {
     stdout.write_all(&script).and_then(|()| stdout.flush()).map_err(|error| Failure::output(&error))
 }
 
-/// Asks somebody at a terminal. `None` where nobody is there, and for an answer that is neither.
+/// Prompts for yes or no. Returns `None` without a terminal, or for any other answer.
 fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
     if out.is_json() || !io::stdin().is_terminal() || !io::stdout().is_terminal() {
         return Ok(None);
@@ -82,7 +83,7 @@ fn yes_or_no(out: Output, question: &str) -> Result<Option<bool>, Failure> {
     })
 }
 
-/// Reads a text file, however its editor has saved it, or standard input for `-`.
+/// Reads a text file in any supported encoding, or stdin for `-`.
 fn read_text(path: &Path) -> Result<String, Failure> {
     let mut bytes = Vec::new();
     let read = if path == Path::new("-") {

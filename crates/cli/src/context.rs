@@ -1,4 +1,4 @@
-//! What every command knows: which profile, and how to speak.
+//! Context shared by all commands: the profile and the output format.
 
 use std::ffi::OsStr;
 use std::path::PathBuf;
@@ -14,21 +14,21 @@ use crate::exit::{Exit, Failure};
 use crate::output::{Format, Output};
 use crate::passphrase;
 
-/// How often somebody at a terminal may mistype the passphrase.
+/// Number of passphrase attempts allowed on a terminal.
 const TRIES: usize = 3;
 
-/// What was found out without the network, or with it.
+/// The result of an operation that may need network access.
 #[derive(Debug)]
 pub(crate) enum Found<T> {
     Enough(T),
-    /// The network can make it better.
+    /// A partial result, which network access could improve.
     Little(T),
 }
 
-/// What every command knows.
+/// Context shared by all commands.
 #[derive(Debug)]
 pub(crate) struct Context {
-    /// The profile's folder.
+    /// The profile directory.
     pub(crate) dir: PathBuf,
     pub(crate) out: Output,
     pub(crate) passphrase_file: Option<PathBuf>,
@@ -44,12 +44,12 @@ impl Context {
         })
     }
 
-    /// Opens the profile, with a passphrase where it has one.
+    /// Opens the profile, with its passphrase if it has one.
     pub(crate) fn open_profile(&self) -> Result<Profile, Failure> {
         Ok(profiles::open(&self.dir, self.asking())?)
     }
 
-    /// Does something with a node and closes it again.
+    /// Runs `work` with a node session and then closes the session.
     pub(crate) async fn with_node<T>(
         &self,
         reach: Reach,
@@ -58,8 +58,8 @@ impl Context {
         Session::open(&self.dir, reach, self.asking()).await?.with(work).await
     }
 
-    /// Does something with the node that runs or, where none does, with the profile alone;
-    /// where that was not enough, once more with a node of its own on the network.
+    /// Runs `work` with the running node, or offline on the profile if there is none. If the
+    /// offline result is partial, runs it again with an embedded node on the network.
     pub(crate) async fn with_network_if_needed<T>(
         &self,
         work: impl AsyncFn(&Session, Reach) -> Result<Found<T>, Failure>,
@@ -78,12 +78,13 @@ impl Context {
         }
     }
 
-    /// Asks for one thing that nobody else is needed for.
+    /// Sends one request that needs no network access.
     pub(crate) async fn ask(&self, request: Request) -> Result<Response, Failure> {
         self.with_node(Reach::Profile, async |session| Ok(session.request(request).await?)).await
     }
 
-    /// Takes the passphrase from its file, or asks somebody at a terminal a few times.
+    /// Returns a passphrase source that reads the passphrase file, or prompts a few times on the
+    /// terminal.
     pub(crate) fn asking(&self) -> impl FnMut(Asked) -> Result<Passphrase, NoPassphrase> {
         let mut tries = 0;
         let mut marked = None;
@@ -110,7 +111,7 @@ impl Context {
     }
 }
 
-/// The folder that `--profile` names.
+/// Resolves `--profile` to a directory.
 fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, Failure> {
     let profile = profile.as_ref();
     profiles::folder(profile).map_err(|error| {

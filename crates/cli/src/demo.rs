@@ -1,9 +1,8 @@
-//! `tortalk demo`: real processes talk, are killed, and nothing is lost.
+//! `tortalk demo`: real processes exchange messages and are killed, and nothing is lost.
 //!
-//! The demo is the product's own proof. It starts this very program for three
-//! people, and a relay, with temporary folders on loopback, drives them over
-//! their control sockets as anybody could, and compares at the end what was
-//! promised with what is there.
+//! The demo is an end-to-end check of the product. It starts this binary for three users, plus a
+//! relay, in temporary directories on loopback. It drives them through their public control
+//! sockets, and finally compares what was acknowledged with what is stored.
 
 mod actor;
 mod blind;
@@ -22,7 +21,7 @@ use actor::{Actor, Problem};
 use relay_process::Relay;
 use stage::Stage;
 
-/// Runs the demo; anything that does not hold is a failure.
+/// Runs the demo. Any failed check is an error.
 pub(crate) async fn run(context: &Context, args: &DemoArgs) -> Result<(), Failure> {
     play(Stage { out: context.out }, args).await.map_err(Failure::world)
 }
@@ -37,7 +36,7 @@ async fn play(stage: Stage, args: &DemoArgs) -> Result<(), Problem> {
     if args.lan {
         lan::play(stage, &mut alice, &mut bob, &mut sent).await?;
     } else {
-        // What is missing is said before anything is played.
+        // Report a missing relay binary before running any scene.
         let mut relay = Relay::new(folder).await?;
         lan::play(stage, &mut alice, &mut bob, &mut sent).await?;
         let mut carol = Actor::new("carol", folder).await?;

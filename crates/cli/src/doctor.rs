@@ -1,5 +1,4 @@
-//! `tortalk doctor`: what [`tortalk_client::doctor`] has found, for people and for
-//! programs.
+//! `tortalk doctor`: prints the findings of [`tortalk_client::doctor`] as text or JSON.
 
 use tortalk_client::doctor::{self, Check, Finding, Verdict};
 use tortalk_client::profiles::{Asked, NoPassphrase};
@@ -9,9 +8,9 @@ use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
 use crate::passphrase;
 
-/// What somebody without a terminal can do about a passphrase.
+/// The hint for supplying a passphrase without a terminal.
 const GIVE_IT: &str = ": provide it with --passphrase-file";
-/// The first line where nothing is wrong and not everything was seen.
+/// The summary when nothing is wrong but the locked profile could not be checked.
 const LOCKED: &str =
     "no problems found, but the profile was not checked because it needs a passphrase";
 
@@ -50,6 +49,6 @@ fn tell(out: Output, mut found: Vec<Finding>) -> Result<(), Failure> {
             out.line(&format!("  {mark} {word:<10} {}", finding.line))?;
         }
     }
-    // What is wrong was said already.
+    // The problem has already been printed.
     if first.is_some() { Err(Failure::quiet(Exit::World)) } else { Ok(()) }
 }

@@ -1,4 +1,4 @@
-//! How a command can end.
+//! Exit codes and command failures.
 
 use std::io;
 use std::process::ExitCode;
@@ -14,7 +14,7 @@ use tortalk_node::{DatabaseError, LockError, NodeError, StartError, StoreError, 
 
 use crate::text;
 
-/// The exit codes; `tortalk --help` and docs/cli.md explain them.
+/// The exit codes, documented in `tortalk --help` and docs/cli.md.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(crate) enum Exit {
@@ -35,13 +35,13 @@ impl From<Exit> for ExitCode {
     }
 }
 
-/// Why a command did not do what it was asked to.
+/// A command's failure.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Failure {
     pub(crate) exit: Exit,
-    /// What a program can decide by.
+    /// The machine-readable error kind.
     pub(crate) kind: String,
-    /// One line: what is wrong and what to do. Empty for an end without a word.
+    /// One line with the cause and the remedy. Empty for a silent exit.
     pub(crate) line: String,
 }
 
@@ -65,17 +65,17 @@ impl Failure {
         Self::new(Exit::World, line)
     }
 
-    /// An end that needs no words: whoever read the output has had enough.
+    /// Creates a silent failure, for example after the reader has closed stdout.
     pub(crate) fn quiet(exit: Exit) -> Self {
         Self::new(exit, "")
     }
 
-    /// The answer to a request is that of another one.
+    /// Creates the failure for a response of the wrong type.
     pub(crate) fn strange_answer() -> Self {
         Self::world(ClientError::Answer.to_string())
     }
 
-    /// Standard output does not take what is written to it.
+    /// Creates the failure for a write error on stdout.
     pub(crate) fn output(error: &io::Error) -> Self {
         if error.kind() == io::ErrorKind::BrokenPipe {
             return Self::quiet(Exit::Done);
@@ -248,7 +248,7 @@ const fn of_store(error: &StoreError) -> Exit {
     }
 }
 
-/// A disk is the world's; what is on it is the profile's.
+/// Disk errors count as environment errors, and damaged data as a profile error.
 const fn of_fault(fault: StoreFault) -> Exit {
     match fault {
         StoreFault::Damaged => Exit::Profile,

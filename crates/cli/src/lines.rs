@@ -1,4 +1,4 @@
-//! What commands and the chat say alike.
+//! Formatting shared by the commands and the chat.
 
 use tortalk_client::{when, words};
 use tortalk_node::control::protocol::{DeliveryState, MessageLine, Request, RequestedLine};
@@ -6,8 +6,8 @@ use tortalk_node::control::protocol::{DeliveryState, MessageLine, Request, Reque
 use crate::output::{Output, Style};
 use crate::text;
 
-/// A message for people: its first line has a time and a name; behind an outgoing one
-/// stands the state, behind one that came late when it did. Further lines are indented.
+/// Formats a message for humans. The first line has the time and name, and further lines are
+/// indented. An outgoing message ends with its state, and a late one with its arrival time.
 pub(crate) fn message_lines(
     out: Output,
     time: &str,
@@ -46,14 +46,14 @@ pub(crate) fn message_lines(
     lines
 }
 
-/// Of a message that came late, or from a wrong clock, both times, and whether it is new.
+/// For a message that is late or has a wrong timestamp, formats both times and marks it if unread.
 fn late(message: &MessageLine) -> Option<String> {
     let times = || when::written_and_came(message.sent_at, message.stored_at);
     let new = if message.read == Some(false) { ", new" } else { "" };
     message.late.then(|| times() + new)
 }
 
-/// What was said with a contact request, if anything.
+/// Formats a contact request and its greeting, if any.
 fn request_lines(out: Output, text: &str, incoming: bool) -> Vec<String> {
     let what = if incoming { "(contact request)" } else { "(your contact request)" };
     let mut lines = text::lines(text);
@@ -71,19 +71,20 @@ pub(crate) fn style_of(state: DeliveryState) -> Style {
     }
 }
 
-/// What names those who have a message with them, where its line does not.
+/// Returns the request that fetches a message's carriers, if its line lacks them.
 pub(crate) fn carriers_of(message: &MessageLine) -> Option<Request> {
     let word = message.state.as_deref().unwrap_or_default();
     words::asks_for_carriers(word, message.peers, &message.evidence)
         .then(|| Request::Message { id: message.message_id.clone() })
 }
 
-/// What becomes of a message that has not arrived yet. `running`: by a node that stays.
+/// Describes what happens next to an undelivered message. `running` is true if the node outlives
+/// this command.
 pub(crate) const fn goes_on(running: bool) -> &'static str {
     if running { "torTalk will keep trying" } else { "`tortalk run` will keep trying" }
 }
 
-/// That a stranger asks, and how to say yes.
+/// Formats a stranger's contact request with the command to accept it.
 pub(crate) fn asks(request: &RequestedLine) -> String {
     let number = text::digits(&request.identity);
     let who = match &*request.own_name {

@@ -1,12 +1,11 @@
 //! The torTalk command line.
 //!
-//! Every command talks to a node: to the one that runs on the profile, or to one
-//! that it starts in its own process for as long as it takes. It knows nothing
-//! that a node does not tell, and never shows a character of others that would
-//! move the cursor.
+//! Every command talks to a node: either the one already running on the profile, or one that it
+//! starts in-process for the duration of the command. The CLI knows only what the node reports, and
+//! never prints a peer's control characters, which could move the cursor.
 #![forbid(unsafe_code)]
 
-// Under the fuzzer hashes stand in for signatures and seals.
+// In fuzzing builds, hashes replace signatures and seals.
 #[cfg(fuzzing)]
 compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
@@ -52,8 +51,8 @@ fn main() -> ExitCode {
     output::code_of(&result).into()
 }
 
-/// What the parser cannot check: it looks for an option of every command only
-/// where the command's own options stand.
+/// Validates what clap cannot: it resolves a requirement on a global option only among the
+/// subcommand's own options.
 fn checked(cli: Cli) -> Result<Cli, clap::Error> {
     if matches!(&cli.command, Command::Run(run) if run.until_eof) && !cli.global.json {
         let line = "--until-eof requires --json: add --json or remove --until-eof";
@@ -73,15 +72,15 @@ fn run(cli: Cli) -> Result<(), Failure> {
         .build()
         .map_err(|error| Failure::world(format!("cannot start threads ({error})")))?;
     let result = runtime.block_on(commands::run(&context, cli.command));
-    // A thread that still reads standard input would hold us up.
+    // Do not wait for a thread that is still blocked on stdin.
     runtime.shutdown_background();
     result
 }
 
-/// A wrong command line in one line; help and version as they are.
+/// Reports a usage error in one line. Help and version output is printed unchanged.
 fn usage(error: &clap::Error) -> ExitCode {
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
-        // Whoever closed the output has read enough.
+        // A closed stdout is not an error here.
         let _gone = error.print();
         return Exit::Done.into();
     }
@@ -105,7 +104,7 @@ fn usage_line(error: &clap::Error) -> String {
     {
         return format!("`{}` is not valid UTF-8: type it again; {help}", argument.display());
     }
-    // The parts of the message are paragraphs; what is behind `Usage` is help.
+    // clap's message consists of paragraphs; everything from `Usage` on is help text.
     let text = error.to_string();
     let said = text.split("\n\nUsage:").next().unwrap_or_default();
     let said = said.split("\n\nFor more information").next().unwrap_or_default();
@@ -115,8 +114,8 @@ fn usage_line(error: &clap::Error) -> String {
     format!("{line}: {help}")
 }
 
-/// The first argument that is a command; it may be one's value, which only
-/// makes the hint less good.
+/// Returns the first argument that names a subcommand. It may really be an option's value, which
+/// only makes the hint less accurate.
 fn used_command() -> Option<String> {
     let command = Cli::command();
     let mut texts = std::env::args_os().skip(1).filter_map(|argument| argument.into_string().ok());
@@ -127,8 +126,8 @@ fn used_command() -> Option<String> {
 const NODE_CRATES: [&str; 5] =
     ["tortalk_node", "tortalk_engine", "tortalk_profile", "tortalk_net", "tortalk_discovery"];
 
-/// Shows what the libraries log on standard error: warnings while a node runs,
-/// nothing in other commands, more with each `-v`.
+/// Sets up logging to stderr: warnings while running a node, nothing for other commands, and more
+/// with each `-v`.
 fn log(global: &Global, runs: bool) {
     let verbose = global.verbose;
     let colours = match global.color {

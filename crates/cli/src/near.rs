@@ -1,24 +1,24 @@
-//! Whom digits mean, who may only just be coming into view.
+//! Resolves identity digits to a nearby peer, who may not have been discovered yet.
 
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-/// Fewer digits of a torTalk number mean nobody.
+/// Minimum number of digits of a torTalk number that identify a user.
 const DIGITS_MIN: usize = 8;
-/// How long somebody is looked for who is meant by digits: whoever is near is linked by then.
+/// Time to wait for a peer given by digits. Any nearby peer is linked by then.
 pub(crate) const SEEN_WITHIN: Duration = Duration::from_secs(5);
-/// How often it is looked whether they are.
+/// Polling interval while waiting.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// Whether a text is how `nearby` and `requests` show people.
+/// True if a text is a torTalk number, as `nearby` and `requests` show it.
 pub(crate) fn is_number(who: &str) -> bool {
     let who = who.trim();
     who.len() >= DIGITS_MIN && who.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
-/// Asks about somebody until they are known: who is meant by digits may only just be coming
-/// into view.
+/// Retries a request while a user given by digits is unknown, because discovery may still be in
+/// progress.
 pub(crate) async fn once_near<T, E>(
     who: &str,
     within: Duration,

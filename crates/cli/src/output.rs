@@ -1,4 +1,4 @@
-//! What is written where, and with which colours.
+//! Output formats and colours.
 
 use std::io::{self, IsTerminal as _, Write as _};
 
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::exit::{Exit, Failure};
 use crate::text;
 
-/// For whom a command writes.
+/// The output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Format {
     /// Sentences and tables.
@@ -25,18 +25,18 @@ pub(crate) struct Output {
     colours: bool,
 }
 
-/// What a part of a line means to a reader.
+/// The semantic style of a piece of text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Style {
     /// A name or a heading.
     Strong,
-    /// Of less importance.
+    /// Secondary information.
     Faint,
-    /// As it should be.
+    /// Success.
     Good,
-    /// Not yet as it should be.
+    /// Pending, or a warning.
     Waiting,
-    /// Wrong.
+    /// An error.
     Bad,
 }
 
@@ -60,7 +60,7 @@ impl Output {
         self.colours
     }
 
-    /// A text with its style, where there are colours.
+    /// Applies a style to a text, if colours are enabled.
     pub(crate) fn paint(&self, style: Style, text: &str) -> String {
         if !self.colours || text.is_empty() {
             return text.to_owned();
@@ -75,17 +75,17 @@ impl Output {
         format!("\x1b[{code}m{text}\x1b[0m")
     }
 
-    /// Writes one line for people. Texts of others in it are clean already.
+    /// Writes one line of human-readable output. Untrusted text in it must already be sanitised.
     pub(crate) fn line(&self, line: &str) -> Result<(), Failure> {
         self.raw(&format!("{line}\n"))
     }
 
-    /// Writes one line for programs.
+    /// Writes one JSON object as a line.
     pub(crate) fn object(&self, value: &impl Serialize) -> Result<(), Failure> {
         self.line(&to_json(value))
     }
 
-    /// Writes as it is.
+    /// Writes text unchanged.
     pub(crate) fn raw(&self, text: &str) -> Result<(), Failure> {
         let mut stdout = io::stdout().lock();
         stdout
@@ -95,7 +95,7 @@ impl Output {
     }
 }
 
-/// One line that changes in its place on a terminal, and a line for each step elsewhere.
+/// A progress line, updated in place on a terminal and printed once per step elsewhere.
 #[derive(Debug)]
 pub(crate) struct Live {
     out: Output,
@@ -109,7 +109,7 @@ impl Live {
         Self { out, in_place: io::stdout().is_terminal() && !dumb, last: String::new() }
     }
 
-    /// Shows a step, if it is another one.
+    /// Shows a step if it differs from the last one.
     pub(crate) fn show(&mut self, line: &str, style: Style) -> Result<(), Failure> {
         if self.last == line {
             return Ok(());
@@ -118,25 +118,25 @@ impl Live {
         if !self.in_place {
             return self.out.line(&self.out.paint(style, line));
         }
-        // What takes more than one row cannot be written over.
+        // A line that wraps cannot be overwritten.
         let columns = crate::system::columns().unwrap_or(80);
         let line = text::cut(line, columns.saturating_sub(1));
         self.out.raw(&format!("\r\x1b[K{}", self.out.paint(style, &line)))
     }
 
-    /// What was shown last stays.
+    /// Finishes, leaving the last step visible.
     pub(crate) fn end(&mut self) -> Result<(), Failure> {
         if self.in_place && !self.last.is_empty() { self.out.raw("\n") } else { Ok(()) }
     }
 }
 
-/// JSON without a character that does something to a terminal.
+/// Serialises to JSON, escaping characters that could affect a terminal.
 pub(crate) fn to_json(value: &impl Serialize) -> String {
     let json = serde_json::to_string(value).unwrap_or_else(|_| "null".to_owned());
     let mut safe = String::with_capacity(json.len());
     for c in json.chars() {
         match c {
-            // These stand inside of strings only, where this is the same.
+            // These occur only inside strings, where the escape is equivalent.
             '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
                 safe.push_str(&format!("\\u{:04x}", u32::from(c)));
             }
@@ -146,26 +146,25 @@ pub(crate) fn to_json(value: &impl Serialize) -> String {
     safe
 }
 
-/// Tells why a command failed, on standard error and for programs also on
-/// standard output.
+/// Reports a failure on stderr, and in JSON mode also on stdout.
 pub(crate) fn report(failure: &Failure, format: Format) {
     if failure.line.is_empty() {
         return;
     }
     if format == Format::Json {
         let error: Value = json!({ "error": { "kind": failure.kind, "message": failure.line } });
-        // Nobody reads; the exit code says it too.
+        // If stdout is closed, the exit code still reports the failure.
         let _gone = writeln!(io::stdout(), "{}", to_json(&error));
     }
     let _gone = writeln!(io::stderr(), "tortalk: {}", failure.line);
 }
 
-/// Warns on standard error and goes on.
+/// Prints a warning on stderr.
 pub(crate) fn warn(line: &str) {
     let _gone = writeln!(io::stderr(), "tortalk: {}", crate::text::one_line(line));
 }
 
-/// Whether the exit deserves a word.
+/// Returns the exit code for a result.
 pub(crate) fn code_of(result: &Result<(), Failure>) -> Exit {
     match result {
         Ok(()) => Exit::Done,

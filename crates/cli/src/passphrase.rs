@@ -1,4 +1,4 @@
-//! Where a passphrase comes from: a file or the terminal, never an argument.
+//! Reads a passphrase from a file or the terminal, never from an argument.
 
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader, IsTerminal as _, Read as _};
@@ -9,20 +9,21 @@ use tortalk_node::profile::Passphrase;
 
 use crate::exit::{Exit, Failure};
 
-/// The longest first line that is read.
+/// Maximum length of the first line.
 const LINE_BYTES_MAX: u64 = 4096;
 
-/// What stands in front of a text that some editors save.
+/// The byte-order mark that some editors prepend.
 const MARK: char = '\u{feff}';
 
-/// A new passphrase: the first line of a file; `-` is standard input, of which the rest stays for
-/// others to read.
+/// Reads a new passphrase from the first line of a file. `-` is stdin, the rest of which is left
+/// for other readers.
 pub(crate) fn from_file(path: &Path) -> Result<Passphrase, Failure> {
     read(path).map(|(passphrase, _)| passphrase)
 }
 
-/// The passphrase of a profile that there is, as [`from_file`] reads it; where a byte-order mark
-/// stands in front, the passphrase with that, too: versions up to 0.1.0 took it for a letter.
+/// Reads the passphrase of an existing profile, like [`from_file`]. If it starts with a byte-order
+/// mark, also returns the variant that includes it, because versions up to 0.1.0 treated the mark
+/// as a character.
 pub(crate) fn read(path: &Path) -> Result<(Passphrase, Option<Passphrase>), Failure> {
     let line = if path == Path::new("-") {
         first_line(io::stdin().lock())
@@ -37,7 +38,7 @@ pub(crate) fn read(path: &Path) -> Result<(Passphrase, Option<Passphrase>), Fail
     Ok((checked(line)?, marked.and_then(Passphrase::new)))
 }
 
-/// Asks for one on the terminal.
+/// Prompts for a passphrase on the terminal.
 pub(crate) fn ask(prompt: &str) -> Result<Passphrase, Failure> {
     if !is_interactive() {
         return Err(fail(
@@ -52,7 +53,7 @@ pub(crate) fn ask(prompt: &str) -> Result<Passphrase, Failure> {
     })?)
 }
 
-/// Asks for a new one, twice.
+/// Prompts twice for a new passphrase.
 pub(crate) fn ask_for_new() -> Result<Passphrase, Failure> {
     if !is_interactive() {
         return ask("");
@@ -68,7 +69,7 @@ pub(crate) fn ask_for_new() -> Result<Passphrase, Failure> {
     checked(first)
 }
 
-/// Whether somebody sits there who can be asked.
+/// True if there is a terminal to prompt on.
 pub(crate) fn is_interactive() -> bool {
     io::stdin().is_terminal() || io::stderr().is_terminal()
 }
@@ -86,7 +87,7 @@ fn first_line(mut reader: impl io::BufRead) -> io::Result<String> {
     let no_text = || io::Error::new(io::ErrorKind::InvalidData, "not valid UTF-8");
     let mut bytes = Vec::with_capacity(LINE_BYTES_MAX as usize);
     if matches!(reader.fill_buf()?, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
-        // A byte of a letter can look like the end of the line.
+        // In UTF-16, one byte of a character can look like a newline.
         reader.take(LINE_BYTES_MAX).read_to_end(&mut bytes)?;
         let (mut text, _) = Encoding::read(&bytes).map_err(|_| no_text())?;
         text.truncate(text.lines().next().map_or(0, str::len));
@@ -118,7 +119,7 @@ mod tests {
         assert_eq!(line(b"a"), Some("a".to_owned()));
         assert_eq!(line(b""), Some(String::new()));
         assert_eq!(line(&[0xff, b'\n']), None);
-        // As editors of Windows save it. `Ċ` has a byte of a newline.
+        // UTF-16, as Windows editors save it. `Ċ` contains a newline byte.
         assert_eq!(line(b"\xff\xfea\0\x0a\x01\r\0\n\0b\0"), Some("aĊ".to_owned()));
     }
 

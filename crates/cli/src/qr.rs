@@ -1,14 +1,14 @@
-//! QR codes of half blocks.
+//! Renders QR codes with half-block characters.
 
 use qrcode::{Color, EcLevel, QrCode};
 
-/// Light modules around the code that readers rely on.
+/// Width of the quiet zone that scanners rely on, in modules.
 const QUIET: usize = 4;
 
-/// The lines of a QR code. Light modules are drawn: a terminal without colours
-/// is taken to be dark.
+/// Renders a QR code as lines of text. The light modules are drawn, because a terminal without
+/// colours is assumed to be dark.
 ///
-/// `None` when the text does not fit.
+/// Returns `None` if the text does not fit.
 pub(crate) fn lines(text: &str) -> Option<Vec<String>> {
     let code = QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L).ok()?;
     let size = code.width();
@@ -16,7 +16,7 @@ pub(crate) fn lines(text: &str) -> Option<Vec<String>> {
         let inside = |at: usize| at.checked_sub(QUIET).filter(|&at| at < size);
         match (inside(column), inside(row)) {
             (Some(x), Some(y)) => code[(x, y)] == Color::Light,
-            // Below the last row of an odd number there is nothing to draw.
+            // With an odd number of rows, the last half row stays empty.
             _ => row < size + 2 * QUIET,
         }
     };
@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn an_address_with_two_relays_fits_a_terminal() {
-        // The longest invite: 250 bytes are 400 digits.
+        // The longest invite: 250 bytes are 400 characters.
         let text = format!("MESH:{}", "A".repeat(400));
         assert!(lines(&text).expect("fits")[0].chars().count() <= 80);
     }

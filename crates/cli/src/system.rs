@@ -1,4 +1,4 @@
-//! What differs by system: signals, and the terminal.
+//! Platform-specific code: signals and the terminal.
 
 use std::io::{self, Write as _};
 
@@ -14,7 +14,7 @@ pub(crate) use unix::{RawTerminal, Resized, columns, reader_gone};
 #[cfg(windows)]
 pub(crate) use windows::{RawTerminal, Resized, columns, reader_gone};
 
-/// Ends when somebody wants this process to end.
+/// Returns a future that completes on a termination signal.
 pub(crate) fn stop_signal() -> Result<impl Future<Output = ()>, Failure> {
     tortalk_client::system::stop_signal().map_err(|error| unheard(&error))
 }
@@ -23,7 +23,7 @@ fn unheard(error: &io::Error) -> Failure {
     Failure::world(format!("cannot install signal handlers ({error})"))
 }
 
-/// Tells the terminal something that is not shown. One that is gone needs no telling.
+/// Writes a control sequence to the terminal, ignoring errors if it is gone.
 fn tell(sequence: &str) {
     let mut stdout = io::stdout().lock();
     let _gone = stdout.write_all(sequence.as_bytes()).and_then(|()| stdout.flush());

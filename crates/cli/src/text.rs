@@ -1,16 +1,16 @@
-//! Text of others on a terminal: made harmless, and as wide as it is.
+//! Sanitises and measures untrusted text for the terminal.
 
 pub(crate) use tortalk_client::text::{lines, one_line};
 use unicode_width::UnicodeWidthChar as _;
 
-/// So much of an identity that others take it for nobody else's.
+/// Returns a prefix of an identity that is long enough to be unambiguous.
 pub(crate) fn digits(identity: &str) -> String {
     one_line(identity.get(..16).unwrap_or(identity))
 }
 
-/// Columns that a text takes in a terminal.
+/// Returns a text's width in terminal columns.
 ///
-/// `None` where terminals differ: what is joined or modified to one picture.
+/// Returns `None` where terminals disagree: for joined or modified characters that form one glyph.
 pub(crate) fn columns(text: &str) -> Option<usize> {
     text.chars()
         .map(|c| match c {
@@ -20,7 +20,7 @@ pub(crate) fn columns(text: &str) -> Option<usize> {
         .sum()
 }
 
-/// The first characters of a text that fit into some columns.
+/// Truncates a text to a number of columns.
 pub(crate) fn cut(text: &str, columns_max: usize) -> String {
     if text.chars().map(|c| c.width().unwrap_or(0)).sum::<usize>() <= columns_max {
         return text.to_owned();

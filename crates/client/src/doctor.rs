@@ -1,9 +1,8 @@
-//! What can be found out about a profile and its surroundings without changing
-//! anything.
+//! Read-only diagnostics for a profile and its environment.
 //!
-//! Each check looks alone and says what it saw. Which of them is told first is
-//! decided by [`Check`]: a cause stands before what follows from it. The lines
-//! for the faults of docs/doctor.md stand there too, and a test compares them.
+//! Each check runs independently and reports what it observed. [`Check`] orders the findings so
+//! that causes precede their effects. The messages for the problems in docs/doctor.md are repeated
+//! there, and a test compares them.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -33,31 +32,31 @@ mod said;
 mod settings;
 mod tor;
 
-/// What is looked at, causes before effects: without a disk there is no store,
-/// without an interface nobody is reached.
+/// The subject of a check, ordered with causes before effects: a full disk breaks the store, and a
+/// missing interface makes peers unreachable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Check {
-    /// A process that has the profile and does not answer.
+    /// A process that holds the profile but does not respond.
     Process,
     /// The free space.
     Disk,
     /// The running node.
     Node,
-    /// Whether the profile opens.
+    /// Opening the profile.
     Profile,
-    /// Whether the profile is in use in one place alone.
+    /// Use of the profile in more than one place.
     Copies,
-    /// Whether the node can write.
+    /// The node's ability to write.
     Store,
-    /// Whether the messages can be read.
+    /// Readability of the messages.
     Messages,
-    /// Who else can look into the profile's folder.
+    /// The profile directory's permissions.
     Rights,
     /// `settings.toml`.
     Settings,
-    /// This machine's clock.
+    /// This host's clock.
     Clock,
     /// The network interfaces.
     Interfaces,
@@ -65,24 +64,24 @@ pub enum Check {
     Tor,
     /// The TCP port.
     Port,
-    /// This machine's own firewall.
+    /// This host's firewall.
     Firewall,
-    /// Whether beacons get through.
+    /// Delivery of beacons.
     Multicast,
-    /// Who is around, and whether they are reached.
+    /// Nearby peers and their reachability.
     Neighbours,
-    /// Who may see the node.
+    /// The node's visibility.
     Visibility,
-    /// What Safety keeps from happening.
+    /// Restrictions imposed by Safety.
     Safety,
-    /// How others are found.
+    /// The discovery mechanisms.
     Discovery,
     /// The relays.
     Relay,
 }
 
 impl Check {
-    /// The word for it.
+    /// Returns the check's label.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Process => "process",
@@ -109,42 +108,42 @@ impl Check {
     }
 }
 
-/// What one look has found.
+/// The result of one check.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Finding {
-    /// What was looked at.
+    /// The check that produced it.
     pub check: Check,
-    /// What that means.
+    /// Its severity.
     pub verdict: Verdict,
-    /// What is so; for what is wrong also what to do.
+    /// The observation and, for a problem, the remedy.
     pub line: String,
-    /// What kind of finding it is, for a window with words of its own: `disk-full`.
+    /// A stable id, such as `disk-full`, for clients with their own translations.
     #[serde(skip)]
     pub id: &'static str,
-    /// What was put into the line, and what else a window needs to say the same.
+    /// The values in the line, and any others needed to translate it.
     #[serde(skip)]
     pub values: BTreeMap<&'static str, Value>,
-    /// Its place in the order of looking, in which neighbours belong together.
+    /// Its index in check order, in which related findings are adjacent.
     #[serde(skip)]
     pub place: usize,
 }
 
-/// What a finding means.
+/// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Something is to be done.
+    /// Action is required.
     Wrong,
-    /// Worth knowing, and perhaps meant to be so.
+    /// Worth knowing, but possibly intended.
     Note,
-    /// As it should be.
+    /// No problem.
     Good,
 }
 
-/// Looks at the profile in `dir`: through the node that runs on it, or by opening it.
-/// `ask` is as in [`crate::profiles::open`]; without a passphrase less is seen.
+/// Examines the profile in `dir`, through its running node or by opening it. `ask` is as in
+/// [`crate::profiles::open`]. Without a passphrase fewer checks run.
 ///
-/// What matters most stands first. Takes some seconds where somebody does not answer.
+/// Findings are sorted by importance. Takes several seconds if something does not respond.
 pub async fn examine(
     dir: &Path,
     ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
@@ -164,14 +163,13 @@ pub async fn examine(
             let latest = files::look_at_profile(dir, ask, &mut found).await;
             look_around(dir, latest, None, &mut found).await;
         }
-        // What another process has open cannot be looked into.
+        // A profile that another process has open cannot be inspected.
         node::Found::Silent => look_around(dir, None, None, &mut found).await,
     }
     found.by_weight()
 }
 
-/// The same through a session that is there already, also where its node is this
-/// process's own.
+/// Examines a profile through an existing session, including one with an in-process node.
 pub async fn examine_through(session: &Session, dir: &Path) -> Vec<Finding> {
     let mut found = Findings::default();
     match node::look_at(session, &mut found).await {
@@ -184,18 +182,18 @@ pub async fn examine_through(session: &Session, dir: &Path) -> Vec<Finding> {
     found.by_weight()
 }
 
-/// The cause of everything else that is wrong, as far as that can be told.
+/// Returns the most likely root cause among the problems.
 pub fn first_wrong(found: &[Finding]) -> Option<&Finding> {
     let wrong = found.iter().filter(|finding| finding.verdict == Verdict::Wrong);
     wrong.min_by_key(|finding| finding.check)
 }
 
-/// Whether the profile was not looked into, for want of its passphrase.
+/// Returns true if the profile was not inspected because its passphrase was missing.
 pub fn was_locked(found: &[Finding]) -> bool {
     found.iter().any(|f| f.check == Check::Profile && f.verdict == Verdict::Note)
 }
 
-/// Folder, disk, clock, network and relays.
+/// Checks the directory, disk, clock, network and relays.
 async fn look_around(
     dir: &Path,
     latest_message: Option<u64>,
@@ -217,7 +215,7 @@ async fn look_around(
             relays::look(settings, running, found);
             settings::look(settings, dir, running, found);
         }
-        // Where there is no profile or it does not open, that was said above.
+        // Without a node, a missing or unopenable profile was already reported.
         Err(error) if running.is_some() => {
             let said = says!("settings-wrong", "{error}", error = error.to_string());
             found.wrong(Check::Settings, said);
@@ -226,7 +224,7 @@ async fn look_around(
     }
 }
 
-/// Everything that was found, in the order of looking.
+/// All findings, in check order.
 #[derive(Debug, Default)]
 struct Findings(Vec<Finding>);
 
@@ -242,7 +240,7 @@ impl Findings {
         self.0.push(Finding { check, verdict, line, id, values, place });
     }
 
-    /// One that was found before.
+    /// Adds an existing finding.
     fn push(&mut self, finding: Finding) {
         let place = self.0.len();
         self.0.push(Finding { place, ..finding });

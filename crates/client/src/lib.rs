@@ -1,15 +1,14 @@
-//! What every program in front of a person has in common.
+//! Code shared by all user-facing clients.
 //!
-//! - [`session`]: a node to talk to, whether it runs already or is started here
-//! - [`profiles`]: where profiles are, how they are made and opened
-//! - [`doctor`]: what can be found out about a profile and its surroundings
-//! - [`process`]: what a program that holds keys asks of the system first
-//! - [`words`], [`when`] and [`text`]: what a node tells, as people read it
-//! - [`system`]: what differs by system
+//! - [`session`]: access to a node, either already running or started in this process
+//! - [`profiles`]: locating, creating and opening profiles
+//! - [`doctor`]: diagnostics for a profile and its environment
+//! - [`process`]: process hardening for a binary that holds keys
+//! - [`words`], [`when`] and [`text`]: human-readable formatting of a node's data
+//! - [`system`]: platform differences
 //!
-//! This crate never prints, never reads a terminal and never ends a process: what
-//! is wrong is an error that the program tells in its own way. Passphrases come
-//! from the program too.
+//! This crate never prints, never reads a terminal and never exits the process. Problems are
+//! returned as errors for the application to present. The application also supplies passphrases.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! Where profiles are, how they are made and opened.
+//! Locating, creating and opening profiles.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -15,28 +15,27 @@ use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
 
 pub use tortalk_node::profile::{KeyChangeProgress, Passphrase, Profile};
 
-/// A profile in the platform's own folder.
+/// A profile in the platform's default directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Known {
-    /// What [`folder`] finds it by.
+    /// The name that [`folder`] resolves.
     pub name: String,
-    /// Where it is.
+    /// Its directory.
     pub dir: PathBuf,
-    /// What the person calls themselves; empty for no name.
+    /// The user's own name; empty for none.
     pub own_name: String,
-    /// Whether it opens with a passphrase only. One that is damaged says so when it
-    /// is opened.
+    /// True if it requires a passphrase. Damage is reported only when it is opened.
     pub needs_passphrase: bool,
 }
 
-/// Why a profile has no folder.
+/// An error resolving a profile's directory.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum FolderError {
-    /// The path cannot be one.
+    /// The path is invalid.
     #[error("invalid path ({0})")]
     Path(io::Error),
-    /// The system does not say where the user's own files are.
+    /// The home directory is unknown.
     #[error("cannot determine the home folder")]
     NoHome,
     /// It is neither a name nor a path.
@@ -44,14 +43,14 @@ pub enum FolderError {
     Name,
 }
 
-/// Why no profile was made.
+/// An error creating a profile.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CreateProfileError {
-    /// Keys have dates.
+    /// The clock is before 1970, and keys need validity dates.
     #[error("the system clock is set to before 1970: correct it")]
     Clock,
-    /// Something about the folder or the name.
+    /// A problem with the directory or the name.
     #[error(transparent)]
     Create(Box<CreateError>),
 }
@@ -62,26 +61,26 @@ impl From<CreateError> for CreateProfileError {
     }
 }
 
-/// Why a profile was not opened. Nothing in it has changed.
+/// An error opening a profile. The profile is unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenProfileError {
-    /// It has a passphrase, and there was none to try.
+    /// It has a passphrase, and none was supplied.
     #[error("{}: {}", path.display(), IdentityFault::NeedsPassphrase)]
     NeedsPassphrase {
         /// The file that is sealed with it.
         path: PathBuf,
     },
-    /// It has another passphrase than the last one that was tried.
+    /// The last passphrase tried was wrong.
     #[error("{}: {}", path.display(), IdentityFault::WrongPassphrase)]
     WrongPassphrase {
         /// The file that is sealed with it.
         path: PathBuf,
     },
-    /// The passphrase could not be asked for: what whoever asks has said.
+    /// The passphrase prompt failed with this message.
     #[error("{0}")]
     NotAsked(String),
-    /// Something else about the profile.
+    /// Any other error.
     #[error(transparent)]
     Open(OpenError),
 }
@@ -100,35 +99,36 @@ impl From<OpenError> for OpenProfileError {
     }
 }
 
-/// For which time a passphrase is asked for.
+/// The attempt for which a passphrase is requested.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Asked {
-    /// The first.
+    /// The first attempt.
     First,
-    /// The one before was wrong.
+    /// The previous passphrase was wrong.
     Again,
 }
 
-/// Why no passphrase is given.
+/// The reason no passphrase is supplied.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoPassphrase {
-    /// There is none, or no other one.
+    /// There are no more passphrases to try.
     None,
-    /// It could not be asked for: one line that says what to do.
+    /// The prompt failed. Holds one line with the remedy.
     Failed(String),
 }
 
-/// The folder of a profile: a path is one that has a slash in it or is `.` or
-/// `..`; everything else is a name in the platform's own folder. A name is text, a path
-/// whatever the system takes for one.
+/// Resolves a profile argument to its directory. An argument with a slash, or `.` or `..`, is a
+/// path. Anything else is a name in the platform's default directory. A name must be UTF-8, but a
+/// path need not be.
 ///
 /// # Errors
-/// When it can be neither.
+///
+/// If it is neither a valid name nor a valid path.
 pub fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, FolderError> {
     let profile = profile.as_ref();
     let has_slash = profile.as_encoded_bytes().iter().any(|byte| matches!(byte, b'/' | b'\\'));
     if has_slash || profile == "." || profile == ".." {
-        // The node goes on working when the process is started elsewhere.
+        // An absolute path keeps working from another working directory.
         return std::path::absolute(Path::new(profile)).map_err(FolderError::Path);
     }
     let profile = profile.to_str().ok_or(FolderError::Name)?;
@@ -137,11 +137,12 @@ pub fn folder(profile: impl AsRef<OsStr>) -> Result<PathBuf, FolderError> {
     profile::default_dir(profile).ok_or(error)
 }
 
-/// The profiles in the platform's own folder, by name. They are looked at and not
-/// touched; some may be in use.
+/// Lists the profiles in the platform's default directory, sorted by name. Read-only, so some may
+/// be in use.
 ///
 /// # Errors
-/// When the folder is there and cannot be read.
+///
+/// If the directory exists but cannot be read.
 pub fn all() -> io::Result<Vec<Known>> {
     let of_some_name = profile::default_dir("name");
     let Some(root) = of_some_name.as_deref().and_then(Path::parent) else { return Ok(Vec::new()) };
@@ -156,7 +157,7 @@ fn all_in(root: &Path) -> io::Result<Vec<Known>> {
     };
     let mut known = Vec::new();
     for entry in entries {
-        // A name that is no text cannot be given to anybody.
+        // A name that is not UTF-8 cannot be used to select a profile.
         let Ok(name) = entry?.file_name().into_string() else { continue };
         let dir = root.join(&name);
         if profile::default_dir(&name).is_none() || !profile::exists(&dir) {
@@ -174,10 +175,11 @@ fn all_in(root: &Path) -> io::Result<Vec<Known>> {
     Ok(known)
 }
 
-/// Makes a profile in `dir` for somebody new called `name`, who may be nameless.
+/// Creates a profile in `dir` with a new identity. `name` may be empty.
 ///
 /// # Errors
-/// See [`CreateError`]; what was made is removed again.
+///
+/// See [`CreateError`]. Partly created files are removed.
 pub fn create(
     dir: &Path,
     name: &str,
@@ -190,12 +192,13 @@ pub fn create(
     Ok(profile::create(&new, now, &mut OsEntropy)?)
 }
 
-/// Opens the profile in `dir`, and asks for a passphrase only where there is one.
-/// [`given`] makes `ask` of one that is known already.
+/// Opens the profile in `dir`, calling `ask` only if it has a passphrase. [`given`] builds `ask`
+/// from known passphrases.
 ///
-/// Each try with a passphrase keeps a processor busy for about half a second.
+/// Each passphrase attempt takes about half a second of CPU time.
 ///
 /// # Errors
+///
 /// See [`OpenProfileError`].
 pub fn open(
     dir: &Path,
@@ -232,7 +235,7 @@ pub fn rotate_identity(
     profile.rotate_identity(next, &mut OsEntropy, &mut progress)
 }
 
-/// Answers with these passphrases, with each once.
+/// Returns a prompt that yields each of these passphrases once.
 pub fn given(
     passphrases: impl IntoIterator<Item = Passphrase, IntoIter: Send>,
 ) -> impl FnMut(Asked) -> Result<Passphrase, NoPassphrase> + Send {
@@ -240,8 +243,8 @@ pub fn given(
     move |_| passphrases.next().ok_or(NoPassphrase::None)
 }
 
-/// As [`open`]; a passphrase that was right is in `known`, and is not asked for again
-/// when another process has been faster.
+/// As [`open`], but stores the correct passphrase in `known`, so that it is not requested again
+/// after losing a race with another process.
 pub(crate) fn open_with(
     dir: &Path,
     known: &mut Option<Passphrase>,

@@ -1,4 +1,4 @@
-//! One way to a node, whether it runs already or is started here.
+//! Uniform access to a node, either already running or started in this process.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -12,53 +12,53 @@ use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOpt
 
 use crate::profiles::{self, Asked, NoPassphrase, OpenProfileError, Passphrase};
 
-/// How long another program may have the profile before we give up. A node that
-/// is just starting opens its socket within this time.
+/// The maximum wait while another process holds the profile. A starting node opens its socket
+/// within this time.
 const IN_USE_FOR: Duration = Duration::from_secs(3);
-/// How often it is looked whether the profile is free, or the socket open.
+/// The polling interval for the profile lock and the socket.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
-/// A node to talk to. Requests may be made by several tasks at a time.
+/// A session with a node. Several tasks may make requests concurrently.
 #[derive(Debug)]
 pub enum Session {
-    /// One that another process runs on the profile.
+    /// A node that runs in another process.
     Running(Client),
-    /// One of this process, which ends with the session.
+    /// An in-process node, which stops with the session.
     Own(Node),
 }
 
-/// What a node that is started here may do.
+/// The capabilities of a node started in this process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reach {
-    /// Nothing leaves the profile.
+    /// Profile access only, with no network.
     Profile,
-    /// It listens and looks for others, and serves other programs meanwhile.
+    /// The node listens, discovers peers and serves other clients.
     Network,
 }
 
-/// Why a node did not do what was asked.
+/// An error in a session.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum SessionError {
-    /// The profile was not opened.
+    /// The profile could not be opened.
     #[error(transparent)]
     Open(#[from] OpenProfileError),
     /// No node could be started on it.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// The node has refused the request; nothing has changed.
+    /// The node rejected the request. Nothing has changed.
     #[error(transparent)]
     Refused(#[from] RequestError),
-    /// The running node cannot be talked to.
+    /// Communication with the running node failed.
     #[error(transparent)]
     Client(ClientError),
-    /// The own node has ended with an error.
+    /// The in-process node stopped with an error.
     #[error(transparent)]
     Ended(#[from] NodeError),
 }
 
 impl SessionError {
-    /// The kind of a refusal.
+    /// Returns the error kind if the node rejected the request.
     pub const fn kind(&self) -> Option<ErrorKind> {
         match self {
             Self::Refused(error) => Some(error.kind),
@@ -90,10 +90,11 @@ impl Session {
         Self::open_with(dir, reach, &mut None, ask).await
     }
 
-    /// As [`Session::open`]. A passphrase that was asked for and right is in `known` then,
-    /// for whoever has to open the profile once more.
+    /// As [`Session::open`], but stores the correct passphrase in `known` for callers that must
+    /// reopen the profile.
     ///
     /// # Errors
+    ///
     /// See [`SessionError`].
     pub async fn open_with(
         dir: &Path,
@@ -123,9 +124,10 @@ impl Session {
         Ok(Self::Own(Node::start(profile, options).await?))
     }
 
-    /// Does something with a node and closes it again.
+    /// Runs `work` with the session, then closes it.
     ///
     /// # Errors
+    ///
     /// Those of `work`, then those of [`Session::close`].
     pub async fn with<T, E: From<SessionError>>(
         self,
@@ -138,13 +140,13 @@ impl Session {
         Ok(value)
     }
 
-    /// Whether the node was there before, and stays.
+    /// Returns true if the node runs in another process and outlives the session.
     pub const fn is_running(&self) -> bool {
         matches!(self, Self::Running(_))
     }
 
-    /// How many listen to the node of this process, all programs together; none where another
-    /// process has it.
+    /// Returns the number of event subscribers of an in-process node, across all processes. Returns
+    /// 0 for a node in another process.
     pub fn listeners(&self) -> usize {
         match self {
             Self::Running(_) => 0,
@@ -152,11 +154,11 @@ impl Session {
         }
     }
 
-    /// Asks for something.
+    /// Sends a request and waits for the response.
     ///
     /// # Errors
-    /// [`SessionError::Refused`], or [`SessionError::Client`] when the running node
-    /// is gone.
+    ///
+    /// [`SessionError::Refused`], or [`SessionError::Client`] if the running node is gone.
     pub async fn request(&self, request: Request) -> Result<Response, SessionError> {
         match self {
             Self::Running(client) => Ok(client.request(request).await?),
@@ -164,9 +166,10 @@ impl Session {
         }
     }
 
-    /// How it stands with Safety; `None` from a node that is older than that.
+    /// Returns the state of Safety, or `None` if the node is too old to support it.
     ///
     /// # Errors
+    ///
     /// As [`Session::request`].
     pub async fn safety(&self) -> Result<Option<Safety>, SessionError> {
         match self.request(Request::Safety).await {
@@ -177,11 +180,11 @@ impl Session {
         }
     }
 
-    /// Events from now on. Whoever takes them slowly is told how many were left out,
-    /// and holds up nothing. To a running node there is one such stream: a further
-    /// one ends the one before.
+    /// Subscribes to events. A slow consumer blocks nothing and is told how many it missed. A
+    /// session with another process's node has one stream, and a new one ends the previous.
     ///
     /// # Errors
+    ///
     /// As [`Session::request`].
     pub async fn events(&self) -> Result<EventStream, SessionError> {
         Ok(match self {
@@ -190,9 +193,10 @@ impl Session {
         })
     }
 
-    /// Ends the node if it is this process's own; returns when it has ended.
+    /// Stops an in-process node and waits for it.
     ///
     /// # Errors
+    ///
     /// [`SessionError::Ended`]
     pub async fn close(self) -> Result<(), SessionError> {
         match self {
@@ -202,20 +206,20 @@ impl Session {
     }
 }
 
-/// What there is on a profile.
+/// The result of looking for a node on a profile.
 #[derive(Debug)]
 pub enum Found {
-    /// A node that answers.
+    /// A running node.
     Node(Client),
-    /// None, so the profile is ours.
+    /// No node is running, so this process has locked the profile.
     Profile(Box<Profile>),
 }
 
-/// Finds the running node, or takes the profile. `ask` is as in [`profiles::open`].
+/// Connects to the running node, or opens the profile. `ask` is as in [`profiles::open`].
 ///
 /// # Errors
-/// [`SessionError::Open`], or [`SessionError::Client`] when a node runs and cannot be
-/// talked to.
+///
+/// [`SessionError::Open`], or [`SessionError::Client`] if a node is running but unreachable.
 pub async fn find(
     dir: &Path,
     ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
@@ -237,7 +241,7 @@ async fn find_with(
         }
         match profiles::open_with(dir, known, &mut ask) {
             Ok(profile) => return Ok(Found::Profile(Box::new(profile))),
-            // A node that starts or ends, or a command that takes a moment.
+            // A node that is starting or stopping, or a short command.
             Err(OpenProfileError::Open(OpenError::Lock(LockError::InUse { .. })))
                 if began.elapsed() < IN_USE_FOR => {}
             Err(error) => return Err(error.into()),
@@ -246,18 +250,17 @@ async fn find_with(
     }
 }
 
-/// Events of a node.
+/// A node's event stream.
 #[derive(Debug)]
 pub enum EventStream {
-    /// Of one in another process.
+    /// From a node in another process.
     Running(mpsc::Receiver<EventLine>),
-    /// Of one in this process.
+    /// From an in-process node.
     Own(Events),
 }
 
 impl EventStream {
-    /// The next one; `None` when the node is gone. Nothing is lost when the future is
-    /// dropped.
+    /// Returns the next event, or `None` once the node is gone. Cancel safe.
     pub async fn next(&mut self) -> Option<EventLine> {
         match self {
             Self::Running(events) => events.recv().await,

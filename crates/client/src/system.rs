@@ -1,10 +1,10 @@
-//! What differs by system, for programs in front of a person.
+//! Platform differences that affect clients.
 
 use std::fs::Metadata;
 use std::io;
 use std::path::Path;
 
-/// Space on the disk of a folder that this user may fill.
+/// Returns the space available to this user on a directory's disk.
 pub(crate) fn free_bytes(dir: &Path) -> io::Result<u64> {
     fs4::available_space(dir)
 }
@@ -17,7 +17,7 @@ mod here {
 
     use super::Metadata;
 
-    /// Whose it is, where that is neither this user nor may they open everything.
+    /// Returns the owner's uid if it is another user and we are not root.
     pub(crate) fn belongs_to_another(metadata: &Metadata) -> Option<u32> {
         let me = rustix::process::geteuid();
         (!me.is_root() && metadata.uid() != me.as_raw()).then(|| metadata.uid())
@@ -28,8 +28,8 @@ mod here {
     }
 }
 
-/// Windows keeps other users out of a user's folders by itself, and a file has no number for
-/// whose it is.
+/// Windows keeps other users out of a user's directories by default, and files have no numeric
+/// owner.
 #[cfg(not(unix))]
 mod here {
     use super::Metadata;
@@ -43,16 +43,17 @@ mod here {
     }
 }
 
-/// Ends when the system or somebody at a terminal wants this process to end.
+/// Returns a future that completes when the OS or the terminal asks this process to stop.
 ///
 /// # Errors
-/// When the system does not tell of it.
+///
+/// If the signal handlers cannot be installed.
 #[cfg(unix)]
 pub fn stop_signal() -> io::Result<impl Future<Output = ()>> {
     use tokio::signal::unix::{SignalKind, signal};
     let mut interrupt = signal(SignalKind::interrupt())?;
     let mut terminate = signal(SignalKind::terminate())?;
-    // Whoever said `nohup` wants it to go on after logout.
+    // Under `nohup` the process should survive logout.
     let mut hang_up = match outlives_terminal() {
         true => None,
         false => Some(signal(SignalKind::hangup())?),
@@ -72,10 +73,11 @@ pub fn stop_signal() -> io::Result<impl Future<Output = ()>> {
     })
 }
 
-/// Ends when the system or somebody at a console wants this process to end.
+/// Returns a future that completes when the OS or the console asks this process to stop.
 ///
 /// # Errors
-/// When the system does not tell of it.
+///
+/// If the signal handlers cannot be installed.
 #[cfg(windows)]
 pub fn stop_signal() -> io::Result<impl Future<Output = ()>> {
     use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close, ctrl_logoff, ctrl_shutdown};
@@ -92,19 +94,19 @@ pub fn stop_signal() -> io::Result<impl Future<Output = ()>> {
     })
 }
 
-/// Whether this process was told to live on when its terminal closes, as by `nohup`. To be asked
-/// before anything listens for that signal.
+/// Returns true if SIGHUP is ignored, as under `nohup`. Must be called before a handler is
+/// installed.
 #[cfg(unix)]
 fn outlives_terminal() -> bool {
     use std::sync::OnceLock;
-    // Whoever listens for the signal ignores it no more.
+    // Cache the result, because installing a handler changes the disposition.
     static AT_FIRST: OnceLock<bool> = OnceLock::new();
     *AT_FIRST.get_or_init(ignores_hang_up)
 }
 
 #[cfg(any(target_os = "linux", target_os = "android"))]
 fn ignores_hang_up() -> bool {
-    /// SIGHUP has the number 1, and so the first bit.
+    /// SIGHUP is signal 1, so it is the first bit.
     const HANG_UP: u64 = 1;
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
@@ -112,7 +114,7 @@ fn ignores_hang_up() -> bool {
     ignored.is_some_and(|bits| bits & HANG_UP != 0)
 }
 
-/// The system tells it only to code that Rust cannot check.
+/// Querying this would need unsafe code on these platforms.
 #[cfg(all(unix, not(any(target_os = "linux", target_os = "android"))))]
 const fn ignores_hang_up() -> bool {
     false

@@ -1,15 +1,14 @@
-//! Text of others, made fit to be shown beside text of ours.
+//! Sanitises untrusted text for display.
 
-/// Text for one line: what would break the line, move a terminal's cursor, change the
-/// direction of writing or hide is shown as U+FFFD.
+/// Sanitises text for one line. Characters that would break the line, move a terminal's cursor,
+/// change the text direction or hide content become U+FFFD.
 pub fn one_line(text: &str) -> String {
     text.chars().map(|c| if is_harmless(c) { c } else { char::REPLACEMENT_CHARACTER }).collect()
 }
 
-/// Lines of a message: its own line breaks hold, everything else is as in
-/// [`one_line`].
+/// Splits a message at its newlines and sanitises each line as in [`one_line`].
 pub fn lines(text: &str) -> Vec<String> {
-    // A tab moves the cursor by more than a width says.
+    // Expand tabs, whose display width is not fixed.
     text.split('\n')
         .map(|line| one_line(&line.trim_end_matches('\r').replace('\t', "    ")))
         .collect()

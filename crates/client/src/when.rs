@@ -1,27 +1,27 @@
-//! Times as people read them.
+//! Human-readable time formatting.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-/// Day and time in the system's time zone, `2026-03-01 16:05`.
+/// Formats date and time in the system's time zone, as `2026-03-01 16:05`.
 pub fn day_and_time(unix_ms: u64) -> String {
     show(unix_ms, "%Y-%m-%d %H:%M")
 }
 
-/// The time in the system's time zone, `16:05:09`.
+/// Formats the time in the system's time zone, as `16:05:09`.
 pub fn time(unix_ms: u64) -> String {
     show(unix_ms, "%H:%M:%S")
 }
 
-/// When something was written and when it came: `written 15:57, came 17:20`, with the days
-/// where these differ.
+/// Formats send and arrival times, as `written 15:57, came 17:20`. Includes the dates if they
+/// differ.
 pub fn written_and_came(written: u64, came: u64) -> String {
     let day = |at| show(at, "%Y-%m-%d");
     let format = if day(written) == day(came) { "%H:%M" } else { "%Y-%m-%d %H:%M" };
     format!("sent {}, received {}", show(written, format), show(came, format))
 }
 
-/// A span of time in words.
+/// Formats a duration in words.
 pub fn span(ms: u64) -> String {
     let seconds = ms / 1000;
     let (number, unit) = match seconds {

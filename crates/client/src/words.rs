@@ -1,4 +1,4 @@
-//! What a node tells in words of its own, as people read it.
+//! User-facing strings for a node's states and events.
 
 use core::fmt;
 
@@ -14,69 +14,69 @@ mod steps;
 
 pub use steps::{Step, steps};
 
-/// What is said of where a message of mine is: first what stands beside it, then the
-/// steps of "Where is my message?", last what has not happened yet.
+/// The phrases for an outgoing message's delivery: first the status labels, then the steps of
+/// "Where is my message?", then the pending steps.
 ///
-/// This is the only list. The command line says it in English, the window in each of its
-/// languages; a test there holds its English texts to these. The first name in a
-/// sentence about a carrier is the carrier's, every other one the recipient's.
+/// This is the only such list. The CLI displays it in English and the desktop app in each of its
+/// languages, where a test checks the English texts against these. In a phrase about a carrier the
+/// first name is the carrier's. Every other name is the recipient's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sentence<'a> {
-    /// Nobody has it but this computer.
+    /// Only this computer has it.
     Waiting(&'a str),
-    /// One contact took it along.
+    /// One contact is carrying it.
     With(&'a str),
-    /// So did others.
+    /// So are this many others.
     WithOthers(&'a str, usize),
-    /// So many took it along, and nobody knows their names.
+    /// This many unnamed peers are carrying it.
     WithPeople(usize),
-    /// A relay keeps it.
+    /// A relay stores it.
     AtRelay,
     /// The recipient's device has it. Also a step.
     OnDevice(&'a str),
     /// The recipient has read it. Also a step.
     Read(&'a str),
-    /// It was given up: nothing was heard for too long.
+    /// Delivery was abandoned after too long without a response.
     NoWord(&'a str),
-    /// The person gave it up.
+    /// The user cancelled it.
     Stopped,
 
     /// The first step.
     Wrote,
-    /// A contact took it along.
+    /// A contact took it for forwarding.
     Took(&'a str),
-    /// Somebody without a name here took it along.
+    /// An unnamed peer took it for forwarding.
     SomebodyTook,
-    /// So many more took it along.
+    /// This many more peers took it.
     OthersTook(usize),
-    /// The recipient's device took it, and has not said yet that it could be opened.
+    /// The recipient's device stored it but has not yet confirmed opening it.
     Reached(&'a str),
-    /// A relay has signed that it keeps it.
+    /// A relay signed a storage receipt.
     RelayHas,
-    /// So has another one.
+    /// Another relay did too.
     AnotherRelayHas,
     /// A relay has no room for the recipient.
     NoRoom(&'a str),
-    /// The person gave it up.
+    /// The user cancelled it.
     YouStopped,
-    /// Nothing was heard for too long.
+    /// There was no response for too long.
     GaveUp(&'a str),
 
-    /// It is on this computer alone.
+    /// Only this computer has it.
     NobodyYet,
-    /// The keys of the recipient that are known have run out.
+    /// The recipient's known keys have expired.
     NeedsDevice(&'a str),
     /// The recipient has not accepted us yet.
     NeedsYes(&'a str),
-    /// The one who took it along has not met the recipient.
+    /// The carrier has not met the recipient.
     NotMet(&'a str, &'a str),
-    /// Of several, none has.
+    /// None of several carriers has met the recipient.
     NoneMet(&'a str),
     /// The recipient's device took it and has not confirmed it.
     NotConfirmed(&'a str),
     /// It is still at the relay.
     NotPickedUp(&'a str),
-    /// Nobody knows whether it was read.
+    /// There is no read receipt.
     NotRead(&'a str),
 }
 
@@ -129,9 +129,8 @@ impl fmt::Display for Sentence<'_> {
     }
 }
 
-/// Where an outgoing message is, by the node's word for it. `peers` and `evidence` are
-/// those of its line, `name` is what the recipient is called in a sentence, `identity` who
-/// they are.
+/// Returns the label for an outgoing message in state `word`. `peers` and `evidence` come from its
+/// line, `name` is the recipient's display name, and `identity` is their identity.
 pub fn state<'a>(
     word: &str,
     peers: Option<u32>,
@@ -142,7 +141,7 @@ pub fn state<'a>(
     match DeliveryState::parse(word) {
         DeliveryState::Handed => {
             let carriers = carriers(evidence);
-            // Whoever it is for carries it no further.
+            // The recipient is not a carrier.
             if carriers.iter().any(|carrier| carrier.peer.as_deref() == Some(identity)) {
                 return Sentence::Reached(name);
             }
@@ -162,36 +161,37 @@ pub fn state<'a>(
     }
 }
 
-/// Where an outgoing message is; `name` is what the recipient is called in a sentence.
+/// Returns the label for an outgoing message. `name` is the recipient's display name.
 pub fn state_of<'a>(message: &'a MessageLine, name: &'a str) -> Sentence<'a> {
     let word = message.state.as_deref().unwrap_or_default();
     state(word, message.peers, &message.evidence, name, &message.identity)
 }
 
-/// Whether a message has more carriers than its line names: only the answer to a request
-/// for this one message does.
+/// Returns true if a message has more carriers than its line lists. Only the response to a request
+/// for that one message lists them all.
 pub fn asks_for_carriers(word: &str, peers: Option<u32>, evidence: &[EvidenceLine]) -> bool {
     DeliveryState::parse(word) == DeliveryState::Handed
         && carriers(evidence).len() < peers.unwrap_or(0) as usize
 }
 
-/// What somebody is called among friends: the first word of their name.
+/// Returns the first word of a name.
 pub fn first_name(name: &str) -> &str {
     name.split_whitespace().next().unwrap_or(name)
 }
 
-/// Whether a message in this state has arrived.
+/// Returns true if a message in this state has been delivered.
 pub fn is_delivered(state: &str) -> bool {
     DeliveryState::parse(state).is_delivered()
 }
 
-/// Whether nothing more is done for a message in this state. It may be read yet.
+/// Returns true if no more delivery attempts are made in this state. A read receipt may still
+/// follow.
 pub fn is_final(state: &str) -> bool {
     DeliveryState::parse(state).is_final()
 }
 
-/// How many sealed messages of one's own nobody has yet but this computer. With none there
-/// is nothing to say: those that cannot be sealed yet are not counted.
+/// Describes the number of sealed outgoing messages that only this computer has. Omit it for zero,
+/// because messages that cannot be sealed yet are not counted.
 pub fn waiting(count: u64) -> String {
     match count {
         1 => "One of your messages has not left this computer yet.".to_owned(),
@@ -199,7 +199,7 @@ pub fn waiting(count: u64) -> String {
     }
 }
 
-/// How many messages this computer takes along for others.
+/// Describes the number of messages this computer carries for others.
 pub fn carried(count: u64) -> String {
     match count {
         0 => "You are not carrying any messages for others".to_owned(),
@@ -208,7 +208,7 @@ pub fn carried(count: u64) -> String {
     }
 }
 
-/// Who may see a node.
+/// Describes a node's visibility.
 pub const fn visible_to(visible: Visible) -> &'static str {
     match visible {
         Visible::Everyone => "everyone on the network",
@@ -217,8 +217,7 @@ pub const fn visible_to(visible: Visible) -> &'static str {
     }
 }
 
-/// How it stands with a relay, behind its address; for what is wrong also what
-/// to do.
+/// Describes a relay's state, with the remedy for a problem. The text follows the relay's address.
 pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
     let words = match state {
         RelayState::Up => "is up",
@@ -253,8 +252,8 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
     words.to_owned()
 }
 
-/// Why nothing was sent to a relay, behind its address, and what to do. That others may
-/// listen (`insecure`) is no way out that is named here.
+/// Describes why a relay's TLS was rejected, with the remedy. The text follows the relay's address
+/// and never suggests `insecure`.
 const fn not_private(reason: Option<Unreached>) -> &'static str {
     match reason {
         Some(Unreached::Clock) => {
@@ -296,7 +295,7 @@ const fn not_private(reason: Option<Unreached>) -> &'static str {
     }
 }
 
-/// Said when a contact got messages again that they had confirmed.
+/// Returns the warning for messages resent to a contact who had already confirmed them.
 pub fn sent_again(name: &str, count: u64) -> String {
     format!(
         "{name} requested {count} already delivered messages again, and they were resent: this is \
@@ -305,7 +304,7 @@ pub fn sent_again(name: &str, count: u64) -> String {
     )
 }
 
-/// Said when a contact writes more than is stored in a day.
+/// Returns the warning for a contact who exceeds the daily storage limit.
 pub fn too_much(name: &str) -> String {
     format!(
         "{name} is sending so much that the rest is delayed to keep your disk from filling up; \
@@ -313,7 +312,7 @@ pub fn too_much(name: &str) -> String {
     )
 }
 
-/// That a profile is in use in two places, and what to do.
+/// Returns the warning for a profile in use in two places, with the remedy.
 pub const fn elsewhere(how: Elsewhere) -> &'static str {
     match how {
         Elsewhere::Card => {
@@ -327,7 +326,7 @@ pub const fn elsewhere(how: Elsewhere) -> &'static str {
     }
 }
 
-/// Why a relay is not reached; empty where there is nothing to say.
+/// Describes why a relay is unreachable. Empty if there is no specific reason.
 pub const fn unreached(reason: Unreached) -> &'static str {
     match reason {
         Unreached::Refused => "connection refused",
@@ -350,7 +349,7 @@ mod tests {
         assert_eq!(down(None), format!("is unreachable{rest}"));
         assert_eq!(down(Some(Unreached::Other)), format!("is unreachable{rest}"));
         assert_eq!(down(Some(Unreached::TimedOut)), format!("is unreachable (timed out){rest}"));
-        // Nobody has looked whether it runs.
+        // It was not dialled, so it is unknown if it runs.
         assert!(!down(Some(Unreached::NotDialled)).contains("check that it is running"));
     }
 

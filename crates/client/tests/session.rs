@@ -1,4 +1,4 @@
-//! Sessions and the doctor on real profiles, alone on loopback.
+//! Sessions and the doctor on real profiles, isolated on loopback.
 
 use std::fs;
 use std::path::PathBuf;
@@ -12,7 +12,7 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Status};
 
 const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
-/// Long enough for a machine with much else to do.
+/// A generous timeout, even for a busy host.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 fn profile(passphrase: Option<&str>) -> (TempDir, PathBuf) {
@@ -41,7 +41,7 @@ async fn the_first_session_starts_a_node_and_others_use_it() {
     let (_root, dir) = profile(Some("correct horse"));
     let wrong = Session::open(&dir, Reach::Network, given(Some(secret("correct house")))).await;
     assert!(matches!(wrong, Err(SessionError::Open(OpenProfileError::WrongPassphrase { .. }))));
-    // A window opens it in a task of its own.
+    // The desktop app opens it in a separate task.
     let of_task = dir.clone();
     let opening = tokio::spawn(async move {
         Session::open(&of_task, Reach::Network, given(Some(secret("correct horse")))).await
@@ -79,7 +79,7 @@ async fn the_doctor_examines_a_node_of_its_own_process() {
     let node = of(Check::Node).expect("it was looked at");
     assert_eq!(node.line, format!("running as process {}", std::process::id()));
     assert_eq!(of(Check::Messages).map(|finding| finding.verdict), Some(Verdict::Good));
-    // What is wrong stands first, causes before what follows from them.
+    // Problems come first, with causes before their effects.
     fs::write(dir.join("settings.toml"), "[network]\ninterfaces = [\"none0\"]\nmdns = false\n")
         .expect("other settings");
     fs::set_permissions(&dir, std::os::unix::fs::PermissionsExt::from_mode(0o755)).expect("rights");

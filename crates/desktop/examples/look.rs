@@ -1,7 +1,7 @@
-//! Shows every part that views are made of, light and dark, in all scripts.
+//! Widget gallery: shows every widget, in the light and dark themes and in all scripts.
 //!
-//! `--rtl` mirrors it, `--scale 2` enlarges it, `--page text` shows text, `--page dialog` and
-//! `--page popup` what floats. `--frames` prints how many frames were drawn and how long one took.
+//! `--rtl` mirrors the layout, `--scale 2` zooms, `--page text` shows text, and `--page dialog` and
+//! `--page popup` show overlays. `--frames` prints the frame count and the mean frame time.
 
 use std::time::{Duration, Instant};
 

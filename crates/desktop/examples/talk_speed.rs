@@ -1,10 +1,9 @@
-//! How long the window takes to open a conversation and to paint it while somebody
-//! scrolls through all of it, with a node that answers at once.
+//! Benchmarks opening a conversation and scrolling through it, against a fake node that answers
+//! immediately.
 //!
-//! `cargo run --release -p tortalk-desktop --example talk_speed`: median, 99th percentile
-//! and maximum of each frame, for 100 messages and for 100,000, in milliseconds. What is
-//! measured is all that the program does for a frame but for handing it to the graphics
-//! card: the views, text, and triangles.
+//! `cargo run --release -p tortalk-desktop --example talk_speed` prints the median, 99th percentile
+//! and maximum frame time in milliseconds, for 100 and for 100,000 messages. It measures all
+//! per-frame work except GPU submission: views, text layout and tessellation.
 
 use std::time::Instant;
 
@@ -23,12 +22,12 @@ mod node;
 
 use node::{NOW, Node, bob, said, who};
 
-/// Frames of a run.
+/// Frames per run.
 const FRAMES: usize = 2_000;
-/// Runs that do exactly the same. Of each frame the shortest time counts: what else the
-/// machine does at that moment is no time of ours.
+/// Number of identical runs. Each frame's minimum time is used, to filter out other load on the
+/// host.
 const RUNS: usize = 5;
-/// Texts as people write them, from one word to several lines.
+/// Typical messages, from one word to several lines.
 const TEXTS: [&str; 7] = [
     "Yes",
     "On my way, ten minutes",
@@ -58,8 +57,8 @@ fn main() {
     println!("p99 with 100,000 messages is {:.2} times that with 100", p99[1] / p99[0]);
 }
 
-/// Opens a conversation and scrolls in it: the time of the one, and of each frame of the
-/// other.
+/// Opens a conversation and scrolls through it. Returns the time to open it, followed by each frame
+/// time.
 fn measure(count: usize) -> Vec<f64> {
     let mut node = Node::with((0..count).map(|at| {
         let direction = if at % 5 < 3 { "in" } else { "out" };
@@ -95,7 +94,7 @@ fn measure(count: usize) -> Vec<f64> {
     frame(&mut node, &mut state, 0.0);
     let mut times = vec![start.elapsed().as_secs_f64() * 1_000.0];
 
-    // Up for a while and down again, through many pages.
+    // Scroll up and back down, across many pages.
     let wheel = |at| if at % 1_000 < 500 { 120.0 } else { -120.0 };
     times.extend((0..FRAMES).map(|at| frame(&mut node, &mut state, wheel(at))));
     times

@@ -1,8 +1,8 @@
-//! What the window costs, with a real node and two neighbours: the time from its start to
-//! the first frame, its memory, and what it does while nobody does anything.
+//! Benchmarks the app with a real node and two peers: time to first frame, memory use and idle
+//! load.
 //!
-//! `window_speed` needs a display. It prints each figure beside its limit, and fails
-//! where one is missed.
+//! `window_speed` needs a display. It prints each figure next to its limit, and fails if one is
+//! exceeded.
 #![forbid(unsafe_code)]
 
 use std::fs;
@@ -23,13 +23,13 @@ use tortalk_desktop::backend::Tell;
 const FIRST_FRAME_MAX: f64 = 500.0;
 const MEMORY_MIB_MAX: f64 = 150.0;
 const IDLE_PERCENT_MAX: f64 = 0.5;
-/// Links, names and the tray have settled by then.
+/// Time for links, names and the tray to settle.
 const SETTLED: Duration = Duration::from_secs(15);
 const IDLE: Duration = Duration::from_secs(60);
-/// The system counts processor time in these.
+/// Clock ticks per second, the unit in which the OS reports CPU time.
 const TICKS_A_SECOND: f64 = 100.0;
 
-/// The app, and when and how often it was painted.
+/// The app, instrumented with its time to first frame and a frame counter.
 struct Watched {
     app: App,
     began: Instant,
@@ -78,7 +78,7 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
     let dir = home.path().join("alice");
     settings(&dir)?;
     drop(profiles::create(&dir, "Alice", None)?);
-    // Making them is no part of the start.
+    // Exclude profile creation from the startup time.
     let prepared = began.elapsed();
     let began = began + prepared;
     let (first, frames) = (Arc::new(Mutex::new(None)), Arc::new(AtomicU64::new(0)));
@@ -120,7 +120,7 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
     Ok(rows.iter().all(|(_, seen, most)| seen <= most))
 }
 
-/// Memory, processor time and frames of this process, while two neighbours are linked.
+/// Measures this process's memory, CPU use and frame count while two peers are linked.
 fn watch(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
     let friends: Vec<Friend> =
         ["bob", "carol"].iter().filter_map(|name| Friend::start(&home.join(name))).collect();
@@ -135,7 +135,7 @@ fn watch(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
 
 fn processor_ticks() -> Option<f64> {
     let stat = fs::read_to_string("/proc/self/stat").ok()?;
-    // The name in brackets may have spaces in it.
+    // The command name in parentheses may contain spaces.
     let mut fields = stat.rsplit_once(')')?.1.split_whitespace().skip(11);
     Some(fields.next()?.parse::<f64>().ok()? + fields.next()?.parse::<f64>().ok()?)
 }
@@ -146,13 +146,13 @@ fn memory_mib() -> Option<f64> {
     Some(line.split_whitespace().next()?.parse::<f64>().ok()? / 1024.0)
 }
 
-/// Nothing leaves loopback.
+/// Writes settings that restrict the node to loopback.
 fn settings(dir: &Path) -> std::io::Result<()> {
     fs::create_dir_all(dir)?;
     fs::write(dir.join("settings.toml"), "[network]\ninterfaces = [\"lo\"]\nmdns = false\n")
 }
 
-/// A neighbour in a process of its own, which ends when its input does.
+/// A peer in a child process, which exits when its stdin closes.
 struct Friend(Child);
 
 impl Friend {
@@ -167,7 +167,7 @@ impl Friend {
 impl Drop for Friend {
     fn drop(&mut self) {
         drop(self.0.stdin.take());
-        // It ends by itself; how does not matter here.
+        // The child exits by itself; its status is irrelevant.
         let _ended = self.0.wait();
     }
 }

@@ -1,5 +1,4 @@
-//! The program in its window: takes in what happened, carries out what follows,
-//! paints.
+//! The application loop: processes backend events, executes the resulting effects and renders.
 
 mod backlog;
 mod close_prompt;
@@ -28,10 +27,10 @@ use idle::Idle;
 use visibility::Visibility;
 pub(crate) use visibility::{Raising, WindowRequest};
 
-/// Drafts are written down this long after the last change at the latest.
+/// Maximum delay between a change to a draft and saving it.
 const NOTES_EVERY: Duration = Duration::from_secs(2);
 
-/// The program in its window.
+/// The desktop application.
 pub struct App {
     state: State,
     memory: Memory,
@@ -47,13 +46,13 @@ pub struct App {
     awake: Arc<Mutex<Context>>,
     /// The app was started hidden and has not yet found out whether the profile opens.
     starting_hidden: bool,
-    /// The system asks for less motion.
+    /// True if the system requests reduced motion.
     less_motion: bool,
 }
 
 impl App {
-    /// Starts everything behind the window. `told` is both ends of what others tell
-    /// it, since they may begin before there is a window.
+    /// Starts the backend and attaches a window. `told` is both ends of the event channel, which
+    /// the caller creates because senders may start before the window exists.
     pub fn new(ctx: &Context, options: Options, told: (Tell, mpsc::Receiver<News>)) -> Self {
         let mut app = Self::without_window(options, told);
         app.attach(ctx, Raising::InPlace);
@@ -145,14 +144,14 @@ impl App {
         }
     }
 
-    /// What is known; for tests.
+    /// Returns the application state, for tests.
     pub const fn state(&self) -> &State {
         &self.state
     }
 
-    /// Takes the person's likes for the whole window.
+    /// Applies the user's preferences to the whole window.
     fn like(&mut self, ctx: &Context, prefs: Prefs) {
-        // Where the system does not say.
+        // Used if the system reports no theme.
         ctx.options_mut(|options| options.fallback_theme = egui::Theme::Light);
         ctx.set_theme(match prefs.theme {
             Theme::System => ThemePreference::System,
@@ -252,7 +251,7 @@ impl App {
 }
 
 impl App {
-    /// Takes in what happened since the last frame.
+    /// Processes the events that arrived since the last frame.
     pub fn take_in(&mut self, ctx: &Context) {
         // First, because it decides whether a new message notifies.
         self.update_attention(ctx);
@@ -281,7 +280,7 @@ impl App {
         self.write_notes(ctx);
     }
 
-    /// Paints everything, and does what the person does.
+    /// Renders the UI and applies the user's actions.
     pub fn paint(&mut self, ui: &mut Ui) {
         self.idle.record_input(ui.ctx());
         // Before the views, so that Esc reaches the question first.
@@ -307,15 +306,15 @@ impl App {
         }
     }
 
-    /// Does what the person does.
+    /// Applies a user action.
     pub fn act(&mut self, ctx: &Context, action: Action) {
         let orders = self.state.act(action);
         self.carry_out(ctx, orders);
-        // What follows from it is painted at once.
+        // Show the result immediately.
         ctx.request_repaint();
     }
 
-    /// Writes down what is not written yet, and ends the own node.
+    /// Saves unsaved notes and stops the embedded node.
     pub fn close(&mut self) {
         if let Some(order) = self.state.write_notes() {
             self.backend.order(order);
@@ -342,7 +341,7 @@ impl eframe::App for App {
     }
 }
 
-/// Milliseconds since 1970; 0 for a clock before that.
+/// Returns the Unix time in milliseconds, or 0 if the clock is before 1970.
 fn now() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)

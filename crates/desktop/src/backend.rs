@@ -1,8 +1,7 @@
-//! The node behind the window, on threads of its own: no frame waits for it.
+//! Runs the node on background threads, so that no frame blocks on it.
 //!
-//! [`Backend::order`] hands something over, and what comes of it is told as [`News`].
-//! What changes something is done in the order in which it was handed over; questions
-//! overtake it.
+//! [`Backend::order`] submits work, and results come back as [`News`]. Mutating requests run in
+//! submission order; queries may overtake them.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -30,21 +29,21 @@ mod tell;
 use recover::Pending;
 pub use tell::Tell;
 
-/// The profile that the first start makes.
+/// Name of the profile created on first start.
 const FIRST: &str = "default";
-/// What was handed over gets this long when the profile is closed.
+/// Time allowed for queued writes to finish when the profile is closed.
 const LAST_WRITES_MAX: Duration = Duration::from_secs(5);
 
-/// Which profile to begin with.
+/// Selects the profile to open at startup.
 #[derive(Debug, Clone, Default)]
 pub struct Start {
-    /// Its folder; without it the one that there is.
+    /// The profile directory. Defaults to the only existing profile.
     pub profile: Option<PathBuf>,
-    /// Where profiles stand; without it the platform's own folder.
+    /// The directory that holds the profiles. Defaults to the platform's directory.
     pub folder: Option<PathBuf>,
 }
 
-/// The threads behind the window.
+/// Handle to the backend threads.
 pub struct Backend {
     tasks: Option<UnboundedSender<Task>>,
     thread: Option<thread::JoinHandle<()>>,
@@ -52,12 +51,12 @@ pub struct Backend {
 
 enum Task {
     Order(Order),
-    /// The node of the session with this number has ended.
+    /// The node of the session with this number has stopped.
     Ended(u64),
 }
 
 impl Backend {
-    /// Starts them, and looks for a profile.
+    /// Starts the threads and looks for a profile.
     pub fn start(start: Start, tell: Tell) -> Self {
         let (tasks, todo) = unbounded_channel();
         let to_self = tasks.clone();
@@ -81,15 +80,15 @@ impl Backend {
         Self { tasks: Some(tasks), thread: thread.ok() }
     }
 
-    /// Hands something over.
+    /// Submits an effect for execution.
     pub fn order(&self, order: Order) {
         if let Some(tasks) = &self.tasks {
-            // It ends with the window, and then nothing matters any more.
+            // The receiver only closes when the app exits.
             let _ended = tasks.send(Task::Order(order));
         }
     }
 
-    /// Does what was handed over, lets the own node say goodbye and waits for that.
+    /// Finishes the submitted work, shuts down the embedded node gracefully and waits for it.
     pub fn stop(&mut self) {
         let Some(tasks) = self.tasks.take() else { return };
         let _ended = tasks.send(Task::Ended(u64::MAX));
@@ -107,23 +106,23 @@ impl Drop for Backend {
     }
 }
 
-/// A profile with a node on it.
+/// An open profile and its session with a node.
 struct Open {
     number: u64,
     session: Arc<Session>,
-    /// Questions, events and looks of the doctor.
+    /// Queries, the event subscription and doctor runs.
     tasks: JoinSet<()>,
     writes: UnboundedSender<(Request, Why)>,
     writer: JoinHandle<()>,
 }
 
-/// Where everything comes together.
+/// The backend's main loop and its state.
 struct Desk {
     start: Start,
     tell: Tell,
     to_self: UnboundedSender<Task>,
     dir: PathBuf,
-    /// The one that has opened the profile, for when its node is started anew.
+    /// The passphrase that opened the profile, kept for restarting the node.
     passphrase: Option<Secret>,
     /// The recovery operation whose sheet is on screen.
     pending: Option<Pending>,
@@ -140,7 +139,7 @@ impl Desk {
     async fn run(mut self, mut todo: UnboundedReceiver<Task>) {
         let tell = self.tell.clone();
         tokio::spawn(async move {
-            // Where signals are not heard they end the program at once.
+            // Without a handler, a signal terminates the process immediately.
             if let Ok(stop) = stop_signal() {
                 stop.await;
                 tell.news(News::Quit);
@@ -179,12 +178,12 @@ impl Desk {
                 (self.passphrase, self.pending) = (None, None);
             }
             Order::Examine => self.examine(),
-            // The window does these itself.
+            // The UI thread executes these.
             Order::Notify { .. } | Order::Withdraw(_) | Order::Machine(_) => {}
         }
     }
 
-    /// Finds the profile to open, or lets the person choose or begin.
+    /// Opens the only profile, or lets the user choose or create one.
     async fn look(&mut self) {
         if let Some(dir) = &self.start.profile {
             self.dir.clone_from(dir);
@@ -224,13 +223,13 @@ impl Desk {
         self.tell.news(News::Stage(stage));
     }
 
-    /// Opens the profile in `dir`, or says what it lacks.
+    /// Opens the profile in `dir`, or reports what is needed to open it.
     async fn open(&mut self) {
         self.tell.news(News::Opens(self.dir.clone()));
         let tried = self.passphrase.is_some();
         let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
         match Session::open(&self.dir, Reach::Network, ask).await {
-            // Another program has opened the profile, so nothing has checked the passphrase.
+            // Another process has opened the profile, so nothing has checked the passphrase.
             Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
                 self.stage(Stage::Locked { busy: false, wrong: true });
             }
@@ -262,8 +261,8 @@ impl Desk {
         matches!(tokio::task::spawn_blocking(check).await, Ok(Ok(true)))
     }
 
-    /// Finds out what can be saved of contacts and messages, and goes on with it if somebody
-    /// wants to.
+    /// Determines which contacts and messages can be salvaged, and adopts them if the user asked
+    /// for a repair.
     async fn look_at_damage(&mut self, damage: Damage) {
         let (dir, passphrase) =
             (self.dir.clone(), self.passphrase.as_ref().and_then(to_passphrase));
@@ -330,7 +329,7 @@ impl Desk {
 
     fn ask(&mut self, request: Request, why: Why) {
         let Some(open) = &mut self.open else { return };
-        // What was done long ago needs no thread of its own.
+        // Reap finished tasks.
         while open.tasks.try_join_next().is_some() {}
         if changes(&request) {
             let _ended = open.writes.send((request, why));
@@ -354,15 +353,15 @@ impl Desk {
         self.open().await;
     }
 
-    /// The node has ended without being asked to.
+    /// Handles a node that stopped unexpectedly.
     async fn ended(&mut self, number: u64) {
         if self.open.as_ref().is_none_or(|open| open.number != number) {
             return;
         }
         match self.close().await {
-            // Another program had it: from now on it is ours.
+            // Another process was running the node; take over.
             Ok(()) => self.open().await,
-            // The next start says what can be done.
+            // Reopening reports the repair options.
             Err(error) if is_damage(&error) => self.open().await,
             Err(error) => self.stage(Stage::Broken(error.into())),
         }
@@ -374,7 +373,7 @@ impl Desk {
         }
     }
 
-    /// Does what was handed over and closes the profile.
+    /// Finishes queued writes and closes the profile.
     async fn close(&mut self) -> Result<(), SessionError> {
         let Some(open) = self.open.take() else { return Ok(()) };
         let Open { session, mut tasks, writes, writer, .. } = open;
@@ -390,14 +389,14 @@ impl Desk {
     }
 }
 
-/// What is to be done about damage.
+/// Action to take on a damaged database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Damage {
     Show,
     Repair,
 }
 
-/// Whether contacts and messages are damaged or gone, and all else is well.
+/// True if the only problem is a damaged or missing contact and message database.
 fn is_damage(error: &SessionError) -> bool {
     match error {
         SessionError::Start(StartError::Store(error))
@@ -415,7 +414,7 @@ async fn answer(session: &Session, request: Request, why: Why, tell: &Tell) {
         return tell.standing(ask).await;
     }
     let outcome = outcome(session, request).await;
-    // Of the many that a long conversation leads to only what went wrong is of interest.
+    // A long conversation causes many mark-as-read requests; report only the failures.
     if let (Why::Read(_), Ok(Response::Done {})) = (&why, &outcome) {
         return;
     }
@@ -429,7 +428,7 @@ async fn outcome(session: &Session, request: Request) -> Result<Response, Refusa
     })
 }
 
-/// Whether this asks how things stand that events change.
+/// True if the request reads a snapshot of state that events also update.
 const fn is_standing(request: &Request) -> bool {
     matches!(
         request,
@@ -445,7 +444,7 @@ const fn is_standing(request: &Request) -> bool {
     )
 }
 
-/// Whether the order matters in which it is done.
+/// True if the request mutates state and must therefore run in order.
 const fn changes(request: &Request) -> bool {
     matches!(
         request,
@@ -471,12 +470,12 @@ const fn changes(request: &Request) -> bool {
     )
 }
 
-/// `None` for an empty one, which is none.
+/// Returns `None` for an empty secret, which means no passphrase.
 fn to_passphrase(secret: &Secret) -> Option<Passphrase> {
     Passphrase::new(secret.as_str().to_owned())
 }
 
-/// The folder in which profiles stand.
+/// Returns the directory that holds the profiles.
 pub fn folder_of_profiles(start: Option<&Path>) -> Option<PathBuf> {
     let own = || profiles::folder(FIRST).ok()?.parent().map(Path::to_owned);
     start.map(Path::to_owned).or_else(own)

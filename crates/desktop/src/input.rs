@@ -20,7 +20,7 @@ pub(crate) struct InputQueue {
     settle_frames: u8,
 }
 
-/// How an event may be batched with others.
+/// The batching rule for an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Class {
     /// Motion, key releases and the like: may share a frame with anything.

@@ -1,14 +1,14 @@
-//! The torTalk window, as a library, so that examples and tests can use its parts.
+//! The torTalk desktop app, as a library so that examples and tests can use its parts.
 //!
-//! - [`state`]: what the window knows and what follows from what happens
-//! - [`window`]: the views, which paint that
-//! - [`look`]: what they paint with
-//! - [`words`]: every text, in eight languages
-//! - [`backend`]: the node behind the window
+//! - [`state`]: application state and its transitions
+//! - [`window`]: the views that render the state
+//! - [`look`]: the design system that the views use
+//! - [`words`]: all UI strings, in eight languages
+//! - [`backend`]: runs the node or connects to it
 //! - [`machine`] and [`system`]: clipboard, camera, notifications, tray
-//! - [`app`]: puts them together
+//! - [`app`]: wires these together
 //!
-//! A frame never waits for the node, a file or the desktop around the window.
+//! A frame never blocks on the node, a file or the desktop environment.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,29 +1,29 @@
-//! What views paint with: colours and type, icons, controls, text of every script.
+//! The design system: colours, typography, icons, controls and text in every script.
 //!
-//! Nothing here knows messages, nodes or files. Every function takes `ui` first, `&Ui` where it
-//! paints at a place and `&mut Ui` where it takes place in the layout.
+//! Nothing here knows about messages, nodes or files. Every function takes `ui` first: `&Ui` if it
+//! paints at a given position, `&mut Ui` if it allocates space in the layout.
 //!
-//! * **Start.** [`theme::install`] once for the context, [`Side::set`] with the language,
-//!   [`theme::set_motion`] where the system wants less of it.
-//! * **Colours and type.** `let t = theme::of(ui);` then `t.text`, `t.soft`, `t.page` …; steps of
-//!   [`theme::Type`]. A view has no colour and no font of its own.
-//! * **Words.** Never `ui.label`: [`widgets::label`] flows, [`widgets::words`] stands at a place,
-//!   [`widgets::line`] does too but is silent for screen readers (for rows that have a name of
-//!   their own). [`widgets::galley`] measures, [`widgets::paint`] paints what was measured.
-//!   [`widgets::tip`] is the tooltip. Text for which these do not do goes through
-//!   [`text::bidi::layout`].
-//! * **Places.** `let s = Side::of(ui);` then `s.start(rect, 16.0)`, `s.end(rect, 16.0)`,
-//!   `s.at(rect, x, y)`, `s.split(rect, width)`, `s.between(rect, from, to)`: all measured from
-//!   where reading starts, so that a view mirrors by itself. Layouts: `s.column()`, `s.row()`.
+//! * **Setup.** Call [`theme::install`] once per context, [`Side::set`] when the language is
+//!   chosen, and [`theme::set_motion`] if the system requests reduced motion.
+//! * **Colours and typography.** `let t = theme::of(ui);` then `t.text`, `t.soft`, `t.page` …;
+//!   sizes come from [`theme::Type`]. Views define no colours or fonts of their own.
+//! * **Text.** Never use `ui.label`. [`widgets::label`] flows in the layout, [`widgets::words`]
+//!   paints at a position, and [`widgets::line`] does the same but is hidden from screen readers
+//!   (for rows with their own accessible name). [`widgets::galley`] lays text out and
+//!   [`widgets::paint`] paints the result. [`widgets::tip`] adds a tooltip. Any other text goes
+//!   through [`text::bidi::layout`].
+//! * **Positions.** `let s = Side::of(ui);` then `s.start(rect, 16.0)`, `s.end(rect, 16.0)`,
+//!   `s.at(rect, x, y)`, `s.split(rect, width)`, `s.between(rect, from, to)`. All follow the
+//!   reading direction, so views mirror automatically. Layouts: `s.column()`, `s.row()`.
 //! * **Controls.** [`widgets::button`], [`widgets::icon_button`], [`widgets::switch`],
-//!   [`widgets::Field`] with [`widgets::entered`], [`widgets::choice`]; [`widgets::hit`] with
-//!   [`widgets::hover`] and [`widgets::focus_ring`] for what a view paints itself.
+//!   [`widgets::Field`] with [`widgets::entered`], [`widgets::choice`]; for custom-painted
+//!   controls, [`widgets::hit`] with [`widgets::hover`] and [`widgets::focus_ring`].
 //! * **Surfaces.** [`widgets::dialog`], [`widgets::popup`], [`widgets::menu`], [`widgets::card`],
 //!   [`widgets::list_row`], [`widgets::menu_row`], [`widgets::group`] with [`widgets::row`],
 //!   [`widgets::row_button`], [`widgets::on_off`].
-//! * **People and states.** [`widgets::avatar`] of a [`widgets::Face`], [`widgets::here_dot`],
+//! * **Avatars and icons.** [`widgets::avatar`] of a [`widgets::Face`], [`widgets::here_dot`],
 //!   [`icons::icon`], [`icons::state`], [`icons::sign`].
-//! * **Credits.** [`credits`] names the fonts and pictures of others.
+//! * **Credits.** [`credits`] lists the third-party fonts and images.
 
 mod fonts;
 pub mod icons;

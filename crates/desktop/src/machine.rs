@@ -1,5 +1,4 @@
-//! What the window asks of the machine around it: [`crate::state::Machine`] in the
-//! words of [`crate::system`].
+//! Platform integration: executes each [`crate::state::Machine`] using [`crate::system`].
 
 use std::ffi::{OsStr, OsString};
 use std::io::ErrorKind;
@@ -28,35 +27,35 @@ use crate::words::Words;
 
 mod sheet;
 
-/// Dots for each module of a code that is saved or copied.
+/// Pixels per module of a saved or copied QR code.
 const CODE_SCALE: usize = 12;
-/// Pictures that a code is read from.
+/// File extensions of images that can be scanned for QR codes.
 const PICTURES: &[&str] = &["png", "jpg", "jpeg", "webp"];
 
-/// The key of the notification that no profile is open; other keys are identities.
+/// Key of the notification that no profile is open. All other keys are identities.
 const NOT_RECEIVING: &str = "not-receiving";
 
-/// Notifications, tray, clipboard, camera, files.
+/// Platform services: notifications, tray, clipboard, camera and files.
 pub struct Surroundings {
     tell: Tell,
     prefs_file: Option<PathBuf>,
     notifier: Notifier,
     tray: Tray,
-    /// The icon in the tray is there for people to see.
+    /// True if the tray icon is visible.
     tray_shown: bool,
     paused: bool,
     autostart: Option<Autostart>,
     camera: Arc<Mutex<Option<Camera>>>,
-    /// Looks whether there is one, while somebody may want it.
+    /// Watches for cameras while the user may need one.
     cameras: Option<Watch>,
     /// Holds the printable recovery sheet until its dialog closes.
     sheet_folder: Option<tempfile::TempDir>,
-    /// What title and icons show, so that they are set only when that changes.
+    /// The state last shown in the title and icons, so that they are only updated on change.
     shown: Option<(u64, bool, &'static str)>,
 }
 
 impl Surroundings {
-    /// What there is on this machine.
+    /// Starts the services available on this host.
     pub fn new(options: &Options, tell: Tell) -> Self {
         let profile = options.profile.as_ref().map(|dir| dir.clone().into_os_string());
         let arguments: Vec<OsString> =
@@ -94,12 +93,12 @@ impl Surroundings {
         }
     }
 
-    /// What the person likes.
+    /// Loads the preferences.
     pub fn prefs(&self) -> Prefs {
         self.prefs_file.as_deref().map_or_else(Prefs::default, Prefs::load)
     }
 
-    /// Writes down what the person likes.
+    /// Saves the preferences.
     pub fn save(&self, prefs: &Prefs) {
         let Some(file) = &self.prefs_file else { return };
         if let Err(error) = prefs.save(file) {
@@ -109,7 +108,7 @@ impl Surroundings {
         }
     }
 
-    /// Something happened at the tray. Gives back whether torTalk is to end.
+    /// Handles a tray event. Returns true if the app should quit.
     pub fn at_tray(&mut self, event: tray::Event) -> bool {
         match event {
             tray::Event::Shown(shown) => self.tray_shown = shown,
@@ -120,7 +119,7 @@ impl Surroundings {
         false
     }
 
-    /// Tells the person of a message, or of somebody new where there is no name.
+    /// Shows a notification for a message, or for a contact request if `name` is empty.
     pub fn notify(
         &self,
         words: &Words,
@@ -134,7 +133,7 @@ impl Surroundings {
         }
         let somebody = || "torTalk".to_owned();
         let (title, text) = match how {
-            // A stranger's own words stand nowhere but where it says that it is a stranger.
+            // A stranger's text is only shown where it is labelled as coming from a stranger.
             _ if name.is_empty() => (somebody(), say!(words, "notify-hello").into_owned()),
             Notifications::All => (name.to_owned(), text.to_owned()),
             Notifications::Names => (name.to_owned(), say!(words, "notify-new").into_owned()),
@@ -156,17 +155,17 @@ impl Surroundings {
         self.notifier.withdraw(NOT_RECEIVING);
     }
 
-    /// Takes back what was told of somebody.
+    /// Withdraws the notification about `who`.
     pub fn withdraw(&self, who: &PersonId) {
         self.notifier.withdraw(who.as_str());
     }
 
-    /// Whether the window can be closed without being lost.
+    /// True if a tray icon can restore the window after it is closed.
     pub const fn has_tray(&self) -> bool {
         self.tray_shown
     }
 
-    /// Looks for cameras, or does not any more.
+    /// Starts or stops watching for cameras.
     pub fn look_for_cameras(&mut self, wanted: bool) {
         if !wanted {
             self.cameras = None;
@@ -176,7 +175,7 @@ impl Surroundings {
         }
     }
 
-    /// Shows on title and icons how much is unread.
+    /// Shows the unread count in the title and icons.
     pub fn show_unread(&mut self, ctx: &Context, words: &Words, unread: u64) {
         let now = (unread, self.paused, words.language.code);
         let before = self.shown.replace(now);
@@ -194,7 +193,7 @@ impl Surroundings {
         }
     }
 
-    /// Does what the window does not do itself.
+    /// Executes the commands that the app does not handle itself.
     pub fn carry_out(&mut self, words: &Arc<Words>, machine: Machine) {
         match machine {
             Machine::CopyCode(invite) => self.copy_code(words, &invite),
@@ -349,7 +348,7 @@ fn read(source: Source, words: &Arc<Words>, tell: &Tell) {
     });
 }
 
-/// Of several pictures each is told of by itself.
+/// Scans dropped images. If there are several, each is reported separately.
 fn read_dropped(paths: Vec<PathBuf>, words: &Arc<Words>, tell: &Tell) {
     if let [path] = &paths[..] {
         return read(Source::File(path.clone()), words, tell);
@@ -366,7 +365,7 @@ fn read_dropped(paths: Vec<PathBuf>, words: &Arc<Words>, tell: &Tell) {
     });
 }
 
-/// Why a picture was not looked at, as the id of what to say.
+/// Returns the message id that explains why an image could not be scanned.
 const fn why_unread(error: ReadError) -> &'static str {
     match error {
         ReadError::Unreadable(ErrorKind::NotFound) => "machine-file-gone",
@@ -378,7 +377,7 @@ const fn why_unread(error: ReadError) -> &'static str {
     }
 }
 
-/// Why a camera gives no pictures, as the id of what to say.
+/// Returns the message id that explains a camera error.
 const fn why_no_pictures(fault: Fault) -> &'static str {
     match fault {
         Fault::Gone => "machine-camera-gone",
@@ -407,17 +406,17 @@ fn grey(picture: &crate::system::Picture) -> Picture {
     Picture { width, height, grey: picture.rgba.chunks_exact(4).map(light).collect() }
 }
 
-/// Where people look first for a file.
+/// Returns the default directory for saved files.
 fn home() -> PathBuf {
     std::env::home_dir().unwrap_or_else(std::env::temp_dir)
 }
 
-/// The file with what the person likes.
+/// Returns the path of the preferences file.
 pub fn prefs_file(folder: Option<&Path>) -> Option<PathBuf> {
     Some(folder_of_profiles(folder)?.join(prefs::FILE))
 }
 
-/// The program's icon for its window.
+/// Returns the window icon.
 pub fn window_icon(unread: u64) -> IconData {
     let mark = if unread == 0 { Mark::Plain } else { Mark::Unread };
     let picture = icon::icon(64, mark);

@@ -1,4 +1,4 @@
-//! The program `tortalk-desktop`.
+//! The `tortalk-desktop` binary.
 #![forbid(unsafe_code)]
 
 #[cfg(fuzzing)]

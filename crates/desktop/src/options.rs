@@ -2,14 +2,14 @@
 
 use std::path::PathBuf;
 
-/// What the program was started with.
+/// Startup options.
 #[derive(Debug, Clone, Default)]
 pub struct Options {
-    /// The profile's folder; without it the one that there is.
+    /// The profile directory. Defaults to the only existing profile.
     pub profile: Option<PathBuf>,
     /// A `mesh:` address to add.
     pub invite: Option<String>,
-    /// Start in the background.
+    /// Starts in the background.
     pub hidden: bool,
     /// Where profiles and [`Prefs`](crate::prefs::Prefs) are; without it the platform's own folder.
     pub folder: Option<PathBuf>,

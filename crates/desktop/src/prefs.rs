@@ -1,4 +1,4 @@
-//! What a person likes about the window: no secrets, one file for all profiles.
+//! UI preferences. They contain no secrets, and one file serves all profiles.
 
 use std::fs;
 use std::io;
@@ -6,40 +6,40 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-/// The file, in the folder in which profiles stand.
+/// Name of the preferences file in the profiles directory.
 pub const FILE: &str = "window.toml";
 
-/// What a person likes.
+/// The user's UI preferences.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Prefs {
-    /// Light or dark.
+    /// The colour theme.
     pub theme: Theme,
-    /// Whether things move on their way.
+    /// The animation setting.
     pub animations: Animations,
-    /// 1 is 100 %.
+    /// The zoom factor: 1 is 100 %.
     pub scale: f32,
-    /// A code of a language; empty for the system's.
+    /// A language code; empty for the system language.
     pub language: String,
     /// The 12-hour or 24-hour clock.
     pub clock: Clock,
-    /// What notifications show.
+    /// The level of detail in notifications.
     pub notifications: Notifications,
-    /// Closing the window leaves torTalk running.
+    /// Keeps torTalk running when the window is closed.
     pub background: bool,
     /// Width and height of the window when it was last closed, in points.
     pub size: Option<[f32; 2]>,
-    /// Where it stood, in points.
+    /// Position of the window when it was last closed, in points.
     pub place: Option<[f32; 2]>,
     /// The window was maximised; `size` and `place` are those from before that.
     pub maximized: bool,
 }
 
-/// Light or dark.
+/// The colour theme.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Theme {
-    /// As the system.
+    /// The system default.
     #[default]
     System,
     /// Always light.
@@ -48,11 +48,11 @@ pub enum Theme {
     Dark,
 }
 
-/// Whether things move on their way.
+/// The animation setting.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Animations {
-    /// As the system.
+    /// The system default.
     #[default]
     System,
     /// Always.
@@ -65,7 +65,7 @@ pub enum Animations {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Clock {
-    /// As the system's locale has it.
+    /// The system locale's format.
     #[default]
     System,
     /// `3:57 PM`.
@@ -74,22 +74,22 @@ pub enum Clock {
     Hours24,
 }
 
-/// What notifications show.
+/// The level of detail in notifications.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Notifications {
-    /// Who wrote, and what.
+    /// Sender and text.
     All,
-    /// Who wrote.
+    /// Only the sender.
     #[default]
     Names,
-    /// That somebody wrote.
+    /// Only that a message arrived.
     Hidden,
-    /// There are none.
+    /// No notifications.
     Off,
 }
 
-/// Sizes that can be chosen.
+/// The selectable zoom factors.
 pub const SCALES: [f32; 6] = [1.0, 1.1, 1.25, 1.5, 1.75, 2.0];
 
 impl Default for Prefs {
@@ -110,7 +110,7 @@ impl Default for Prefs {
 }
 
 impl Prefs {
-    /// Reads the file; what is missing or cannot be read is as at first.
+    /// Reads the file. Missing or unreadable values fall back to the defaults.
     pub fn load(file: &Path) -> Self {
         let read = fs::read_to_string(file).map(|text| toml::from_str::<Self>(&text));
         let mut prefs = match read {
@@ -129,10 +129,11 @@ impl Prefs {
         prefs
     }
 
-    /// Replaces the file as a whole.
+    /// Replaces the file atomically.
     ///
     /// # Errors
-    /// When the folder cannot be written to.
+    ///
+    /// If the directory is not writable.
     pub fn save(&self, file: &Path) -> io::Result<()> {
         let text = toml::to_string(self).map_err(io::Error::other)?;
         if let Some(folder) = file.parent() {

@@ -21,7 +21,7 @@ use crate::machine;
 use crate::system::{APP_ID, APP_NAME};
 use placement::{Monitor, Placement};
 
-/// A reason why the app cannot show a window.
+/// An error that prevents the app from showing a window.
 #[derive(Debug)]
 pub(crate) enum ShellError {
     /// The display server cannot be reached, or its client libraries are missing.

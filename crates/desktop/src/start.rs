@@ -1,4 +1,4 @@
-//! From the command line to a window.
+//! Startup: parses the command line and opens the window.
 
 use std::env;
 use std::ffi::OsString;
@@ -35,7 +35,7 @@ struct Args {
     invite: Option<String>,
 }
 
-/// Runs the program.
+/// Runs the desktop app.
 pub fn run() -> ExitCode {
     tortalk_client::process::write_no_core_dumps();
     let args = Args::parse();
@@ -61,7 +61,7 @@ pub fn run() -> ExitCode {
         called.news(News::Raise(token));
     };
     let call = options.invite.clone().map_or(Call::Show, Call::Link);
-    // Without a profile's name there is one window for all of them.
+    // Without a named profile, a single instance serves all profiles.
     let folder = options.profile.clone().or_else(|| folder_of_profiles(None));
     let token = env::var("XDG_ACTIVATION_TOKEN").ok();
     let first =
@@ -109,7 +109,7 @@ fn has_display() -> bool {
 }
 
 fn fail(code: u8, line: &str) -> ExitCode {
-    // Where nobody reads errors there is nobody to tell.
+    // A failure to write to stderr cannot be reported.
     let _nobody_reads = writeln!(io::stderr(), "tortalk-desktop: {line}");
     ExitCode::from(code)
 }

@@ -1,13 +1,12 @@
-//! What the window knows, and what follows from what happens: plain data, no
-//! egui, no socket, no clock.
+//! Application state and its transitions. Plain data: no egui, sockets or clock.
 //!
 //! ```text
-//! node, desktop ── News ──► State::hear ──┐
-//!                                         ├──► Vec<Order> ──► carried out (`carry_out`)
-//! person, views ─ Action ─► State::act  ──┘
+//! node, desktop ── BackendEvent ──► State::handle_event ──┐
+//!                                                         ├──► Vec<Effect> ──► App::execute
+//! user, views ──── Action ────────► State::handle_action ─┘
 //! ```
 //!
-//! Views read [`State`], paint, and return [`Action`]s. They change nothing here.
+//! Views read [`State`], render it and return [`Action`]s. They never modify it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,176 +46,175 @@ pub use person::{Near, Person, PersonId};
 pub use recovery::{Outcome, Recover, Recovery, Sheet};
 pub use thread::{End, Thread, Toward};
 
-/// Everything that the window knows.
+/// The whole application state.
 #[derive(Debug, Default)]
 pub struct State {
-    /// How far it is with a profile.
+    /// Progress in opening a profile.
     pub stage: Stage,
-    /// The folder of the profile that was opened or tried last.
+    /// Directory of the profile that was last opened or tried.
     pub folder: Option<std::path::PathBuf>,
-    /// Oneself.
+    /// The local user.
     pub me: Me,
-    /// Contacts, blocked people too.
+    /// Contacts, including blocked ones.
     pub people: BTreeMap<PersonId, Person>,
-    /// Who is linked and no contact.
+    /// Linked peers that are not contacts.
     pub nearby: BTreeMap<PersonId, Near>,
-    /// Who asks to be a contact.
+    /// Incoming contact requests.
     pub requests: Vec<RequestedLine>,
-    /// Conversations that were looked into since the start.
+    /// Conversations opened since startup.
     pub threads: BTreeMap<PersonId, Thread>,
-    /// What fills the window beside the list.
+    /// The page shown next to the sidebar.
     pub page: Page,
-    /// What the way back from settings and the like leads to, the nearest last.
+    /// The back stack for settings and similar pages, most recent last.
     trail: Vec<Page>,
-    /// What lies above everything.
+    /// The open modal dialog.
     pub dialog: Option<Dialog>,
-    /// Drafts, muted people, what could not be sent: kept by the node, sealed.
+    /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
     /// The drafts together exceed what the node stores, so they would be lost on exit.
     pub drafts_unsaved: bool,
-    /// How the node was when last asked.
+    /// The node's last reported status.
     pub status: Option<Box<Status>>,
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
-    /// Whether the profile has a passphrase.
+    /// The profile's passphrase status.
     pub passphrase: Lock,
     /// The percentage done, while the profile is re-encrypted under a new key.
     pub key_change: Option<u8>,
-    /// The sheet for the day on which this computer is lost or stolen.
+    /// The recovery sheet for a lost or stolen device.
     pub recovery: Recovery,
-    /// Contacts whose place somebody else claims with the code on their paper.
+    /// Contacts whom another identity claims to succeed, using the code on their recovery sheet.
     pub claimed: BTreeSet<PersonId>,
-    /// How it stands with Safety, Tor and the networks, as the node says.
+    /// Status of Safety, Tor and the networks, as reported by the node.
     pub safety: Box<Safety>,
-    /// The node is older than Safety: what is chosen there holds from its next start on.
+    /// True if the node predates Safety, so that changes apply only from its next start.
     pub node_is_older: bool,
-    /// Where a message is, by its id; fetched when somebody asks.
+    /// Delivery details of one message, fetched by id on demand.
     pub evidence: Option<Box<MessageLine>>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
-    /// The number to compare with the person of the open dialog.
+    /// The safety number for the contact in the open dialog.
     pub number: Option<(PersonId, String)>,
-    /// What was searched for, and what was found.
+    /// The search query and its results.
     pub search: Search,
-    /// What `doctor` says of this machine and its network.
+    /// The findings of `doctor` about this host and its network.
     pub findings: Findings,
-    /// One line about what went wrong, until it is closed or something goes right.
+    /// A one-line notice, shown until it is dismissed or an operation succeeds.
     pub notice: Option<Notice>,
-    /// What there is to know about people, each said above the conversation with them until
-    /// that is left.
+    /// Per-contact notices, each shown above the conversation until the user leaves it.
     pub remarks: BTreeMap<PersonId, Remark>,
-    /// An invite that is read from a picture or a camera.
+    /// State of scanning an invite from an image or camera.
     pub scan: Scan,
-    /// There is a camera to read one with.
+    /// True if a camera is available for scanning.
     pub has_camera: bool,
-    /// What the person likes about the window.
+    /// The UI preferences.
     pub prefs: Prefs,
-    /// torTalk starts with the computer; `None` where that cannot be had.
+    /// True if torTalk starts at login; `None` if that is unsupported.
     pub autostart: Option<bool>,
     /// The desktop has no tray to hide in.
     pub tray_missing: bool,
-    /// The node is another program's and goes on when the window closes.
+    /// True if another process runs the node, which then outlives the window.
     pub node_is_shared: bool,
-    /// Somebody looks at the window.
+    /// True if the user is looking at the window.
     pub looking: bool,
-    /// Questions about single people that have no answer yet.
+    /// Contacts with a lookup in flight.
     asked: BTreeSet<PersonId>,
 }
 
-/// How far the window is with a profile.
+/// Progress in opening a profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// It looks for one.
+    /// Searching for profiles.
     #[default]
     Looking,
-    /// There are several, and none was named.
+    /// Several profiles exist, and none was specified.
     Choosing(Vec<Known>),
-    /// There is none: somebody starts for the first time.
+    /// No profile exists: this is the first start.
     Welcome {
-        /// One is being made.
+        /// A profile is being created.
         busy: bool,
-        /// Why it was not made.
+        /// The error from the last attempt to create one.
         trouble: Option<NoticeText>,
     },
-    /// It has a passphrase.
+    /// The profile needs a passphrase.
     Locked {
-        /// It is being tried.
+        /// A passphrase is being checked.
         busy: bool,
-        /// The last one was wrong.
+        /// The last passphrase was wrong.
         wrong: bool,
     },
-    /// It is being opened.
+    /// The profile is being opened.
     Opening,
-    /// People can talk.
+    /// The profile is open and ready for use.
     Open,
-    /// Contacts and messages are damaged or gone; it can go on with what is saved.
+    /// Contacts and messages are damaged or missing. The user can continue with what is salvaged.
     Damaged {
-        /// It is being repaired.
+        /// The repair is in progress.
         busy: bool,
-        /// What is saved and what is lost.
+        /// Summary of the salvaged and the lost data.
         found: Salvaged,
     },
-    /// It cannot be used: what is wrong and what to do.
+    /// The profile is unusable. Holds the cause and the remedy.
     Broken(NoticeText),
 }
 
-/// A profile that exists on this machine.
+/// A profile that exists on this host.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Known {
-    /// Its folder's name.
+    /// The directory's name.
     pub name: String,
-    /// Its folder.
+    /// The directory's path.
     pub dir: std::path::PathBuf,
 }
 
-/// Oneself.
+/// The local user.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Me {
-    /// The own name; may be empty.
+    /// The user's display name; may be empty.
     pub name: String,
-    /// Who one is.
+    /// The user's identity.
     pub id: PersonId,
     /// The invite, `mesh:…`.
     pub invite: String,
-    /// It leads here on the same network only: it names no relay.
+    /// True if the invite names no relay, so it works only on the same network.
     pub invite_is_near: bool,
 }
 
-/// Whether a profile has a passphrase.
+/// A profile's passphrase status.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Lock {
-    /// It has one.
+    /// True if the profile has a passphrase.
     pub is_set: bool,
-    /// It is being set, changed or removed.
+    /// True while the passphrase is being set, changed or removed.
     pub is_changing: bool,
 }
 
-/// What fills the window beside the list.
+/// The page shown next to the sidebar.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub enum Page {
-    /// Nothing was chosen yet.
+    /// Nothing is selected yet.
     #[default]
     Nobody,
     /// A conversation.
     Chat(PersonId),
     /// The details of a contact.
     Contact(PersonId),
-    /// Somebody who asks to be a contact.
+    /// An incoming contact request.
     Request(PersonId),
-    /// Somebody nearby, to say hello to.
+    /// A nearby user to say hello to.
     Hello(PersonId),
     /// Settings.
     Settings,
-    /// Why nobody is there.
+    /// Network diagnostics.
     Network,
-    /// How it stands with Safety, and which way each connection goes.
+    /// Safety status and the route of each connection.
     Safety,
-    /// What others made, and under which licence.
+    /// Third-party works and their licences.
     Credits,
 }
 
 impl Page {
-    /// Whether Back leads from this page to the previous one.
+    /// True if Back leads from this page to the previous one.
     pub const fn has_way_back(&self) -> bool {
         matches!(
             self,
@@ -225,24 +223,24 @@ impl Page {
     }
 }
 
-/// What lies above everything.
+/// A modal dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Dialog {
-    /// My invite, and taking somebody else's.
+    /// Shows the user's invite and accepts another user's.
     Add,
-    /// Comparing numbers.
+    /// Compares safety numbers.
     Verify(PersonId),
-    /// Another name for somebody.
+    /// Renames a contact.
     Rename(PersonId),
-    /// What removing means.
+    /// Confirms removing a contact.
     Remove(PersonId),
-    /// What blocking means.
+    /// Confirms blocking a contact.
     Block(PersonId),
-    /// Ctrl K.
+    /// The command palette (Ctrl K).
     Palette,
-    /// The list of keys.
+    /// The list of keyboard shortcuts.
     Keys,
-    /// Whether to open an address of a message in the browser.
+    /// Confirms opening a link from a message in the browser.
     Link(String),
     /// A new recovery sheet that waits for confirmation.
     Sheet,
@@ -251,37 +249,37 @@ pub enum Dialog {
 /// A search over all conversations, or in one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Search {
-    /// The words; empty while nobody searches.
+    /// The query; empty if no search is active.
     pub words: String,
-    /// Only in this conversation.
+    /// Restricts the search to this conversation.
     pub with: Option<PersonId>,
-    /// What was found, newest first; `None` while it is looked for.
+    /// The results, newest first; `None` while the search runs.
     pub hits: Option<Vec<MessageLine>>,
-    /// A hit that the conversation is to show: its row.
+    /// Row of the result that the conversation should scroll to.
     pub jump: Option<u64>,
 }
 
-/// What `doctor` says.
+/// The results of `doctor`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Findings {
-    /// It looks at the moment.
+    /// True while the checks run.
     pub busy: bool,
-    /// What it found, the most important first.
+    /// The findings, most important first.
     pub all: Vec<Finding>,
 }
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// How it is.
+    /// The severity.
     pub verdict: Verdict,
-    /// What was looked at, in one word.
+    /// One-word name of the check.
     pub check: String,
-    /// What is so; for what is wrong also what to do. In English.
+    /// The description in English, with the remedy for a problem.
     pub line: String,
-    /// What kind of finding it is: `disk-full`.
+    /// The kind of finding, such as `disk-full`.
     pub id: &'static str,
-    /// What belongs into its text, by name.
+    /// Named arguments for the localised text.
     pub values: BTreeMap<&'static str, Value>,
 }
 
@@ -301,25 +299,25 @@ impl From<doctor::Finding> for Finding {
     }
 }
 
-/// How something is.
+/// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// To be mended.
+    /// A problem that needs fixing.
     Wrong,
-    /// Worth knowing.
+    /// Informational.
     Note,
-    /// As it should be.
+    /// The check passed.
     Good,
 }
 
-/// One line that stands where it belongs until it is closed.
+/// A one-line notice, shown in context until it is dismissed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Notice {
-    /// What it is about.
+    /// The place where it is shown.
     pub about: About,
-    /// What is wrong and what to do.
+    /// The cause and the remedy.
     pub line: NoticeText,
-    /// How it is presented.
+    /// The presentation style.
     pub tone: Tone,
 }
 
@@ -332,55 +330,55 @@ pub enum Tone {
     Success,
 }
 
-/// Something about somebody that nobody has asked for.
+/// An unsolicited notice about a contact.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Remark {
-    /// They are called otherwise, since another contact has the name that was wanted.
+    /// The contact got a different name, because another contact has the requested one.
     OtherName(String),
-    /// They have asked again for so many messages that they had.
+    /// The contact re-requested this many messages that it had already received.
     AskedAgain(u64),
-    /// Not all that they write is stored at once.
+    /// The contact sends too much for all of it to be stored immediately.
     TooMuch,
-    /// Their key is nobody's any more.
+    /// The contact's key is revoked.
     GivenUp,
 }
 
-/// Where a notice belongs.
+/// The place where a notice is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum About {
-    /// The store cannot take anything: above everything.
+    /// The store cannot accept writes. Shown at the top of the window.
     Store,
-    /// The app as a whole: above everything.
+    /// The app as a whole. Shown at the top of the window.
     App,
-    /// The conversation with somebody.
+    /// The conversation with a contact.
     Chat(PersonId),
     /// The open dialog.
     Dialog,
-    /// The page that is open.
+    /// The open page.
     Page,
 }
 
-/// Something that is to be done outside of [`State`].
+/// A side effect to execute outside [`State`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum Order {
-    /// Ask the node; the answer comes back with `Why`.
+    /// Send a request to the node. The response comes back tagged with `Why`.
     Ask(Request, Why),
-    /// Find out which profiles there are.
+    /// Discover the existing profiles.
     Look,
-    /// Open a profile; with a passphrase where it needs one.
+    /// Open a profile, with its passphrase if it needs one.
     Open(std::path::PathBuf, Option<Secret>),
-    /// Make a profile and open it.
+    /// Create a profile and open it.
     Create {
-        /// The own name.
+        /// The user's display name.
         name: String,
     },
-    /// Go on with what can be read of a damaged profile.
+    /// Continue with what can be salvaged from a damaged profile.
     Repair,
-    /// Start the node anew, so that changed settings hold.
+    /// Restart the node to apply changed settings.
     Restart,
     /// Set, change or remove the passphrase, with the node closed meanwhile.
     ChangePassphrase {
-        /// The one that holds now.
+        /// The current passphrase.
         old: Option<Secret>,
         /// The new one; `None` removes it.
         new: Option<Secret>,
@@ -394,34 +392,34 @@ pub enum Order {
     },
     /// Close the profile and forget its passphrase.
     Lock,
-    /// Let `doctor` look.
+    /// Run the `doctor` checks.
     Examine,
-    /// Tell the person, although the window is not in view.
+    /// Show a desktop notification.
     Notify {
-        /// Whose message, or who asks.
+        /// The sender of the message or contact request.
         who: PersonId,
-        /// What the user calls them; empty for somebody who asks.
+        /// The contact's name; empty for a contact request.
         name: String,
-        /// What they wrote.
+        /// The message text.
         text: String,
     },
-    /// What was told is known by now.
+    /// Withdraw the notification about a contact.
     Withdraw(PersonId),
-    /// Something that the machine around the window is to do.
+    /// Execute a platform command.
     Machine(Machine),
 }
 
-/// A passphrase or recovery code on its way; it does not print, and is wiped when dropped.
+/// A passphrase or recovery code. Redacted in debug output and zeroised on drop.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(Zeroizing<String>);
 
 impl Secret {
-    /// What was typed.
+    /// Wraps the entered text.
     pub fn new(text: String) -> Self {
         Self(Zeroizing::new(text))
     }
 
-    /// The same.
+    /// Exposes the secret.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -434,8 +432,7 @@ impl std::fmt::Debug for Secret {
 }
 
 impl State {
-    /// Contacts with whom one talks, the newest conversation first, then the rest by
-    /// name. Blocked people are not among them.
+    /// Returns the unblocked contacts, most recent conversation first and otherwise by name.
     pub fn chats(&self) -> Vec<&Person> {
         let mut all: Vec<&Person> =
             self.people.values().filter(|person| !person.is_blocked()).collect();
@@ -443,13 +440,13 @@ impl State {
         all
     }
 
-    /// Unread messages of all people who are not muted.
+    /// Returns the number of unread messages from unmuted contacts.
     pub fn unread(&self) -> u64 {
         let counted = |person: &&Person| !person.is_blocked() && !self.notes.is_muted(&person.id);
         self.people.values().filter(counted).map(|person| person.unread).sum()
     }
 
-    /// What the user calls somebody; what they call themselves, for a stranger.
+    /// Returns a contact's local name, or a stranger's self-chosen name.
     pub fn name_of(&self, id: &PersonId) -> &str {
         let contact = self.people.get(id).map(|person| person.name.as_str());
         let near = || self.nearby.get(id).map(|near| near.name.as_str());
@@ -460,7 +457,8 @@ impl State {
         contact.or_else(near).or_else(asks).unwrap_or_default()
     }
 
-    /// A contact's name in a sentence: the first name, unless another contact shares it.
+    /// Returns a contact's name for use in a sentence: the first name, unless another contact
+    /// shares it.
     pub fn short_name<'a>(&self, person: &'a Person) -> &'a str {
         let first = first_name(&person.name);
         let folded: String = first.chars().flat_map(char::to_lowercase).collect();
@@ -471,47 +469,47 @@ impl State {
         if self.people.values().any(shares) { &person.name } else { first }
     }
 
-    /// The relays in a contact's card; empty unless that contact is in view.
+    /// Returns the relays in a contact's card; empty unless that contact is in view.
     pub fn relays_of(&self, id: &PersonId) -> &[ContactRelay] {
         let has_any = self.people.get(id).is_some_and(|person| person.relays > 0);
         let known = self.contact_relays.as_ref().filter(|(of, _)| of == id && has_any);
         known.map_or(&[], |(_, relays)| relays)
     }
 
-    /// Whether the node connects to any relay, the user's own or a contact's.
+    /// True if the node connects to any relay, the user's own or a contact's.
     pub fn uses_relays(&self) -> bool {
         !self.relays().is_empty() || self.people.values().any(|person| person.relays > 0)
     }
 
-    /// Whether locking would protect the profile. It would not if another process has it open.
+    /// True if locking would protect the profile. It would not if another process has it open.
     pub const fn can_lock(&self) -> bool {
         self.passphrase.is_set && !self.node_is_shared
     }
 
-    /// A contact of the same name as somebody who is none: words have to say so.
+    /// Returns a contact with the same name as the stranger `id`. The UI must point this out.
     pub fn namesake(&self, id: &PersonId) -> Option<&Person> {
         let name = textnorm::name(self.name_of(id));
         let same = |person: &&Person| person.id != *id && textnorm::name(&person.name) == name;
         self.people.values().find(same).filter(|_| !name.is_empty())
     }
 
-    /// The relays of the settings and how it stands with each.
+    /// Returns the configured relays and their status.
     pub fn relays(&self) -> &[RelayLine] {
         self.status.as_ref().map_or(&[], |status| &status.relays)
     }
 
-    /// How it stands with Safety, never more than is so.
+    /// Returns the Safety status, never overstating it.
     pub fn stand(&self) -> Stand {
         stand(&self.safety)
     }
 
-    /// The networks on which nobody is looked for because they are not trusted.
+    /// Returns the untrusted networks, on which discovery is disabled.
     pub fn untrusted(&self) -> Vec<&NetworkLine> {
         let all = self.safety.networks.iter();
         all.filter(|network| self.safety.on && !network.trusted).collect()
     }
 
-    /// The conversation in view.
+    /// Returns the contact whose conversation is open.
     pub const fn open_chat(&self) -> Option<&PersonId> {
         match &self.page {
             Page::Chat(id) => Some(id),

@@ -1,8 +1,7 @@
-//! What the window asks of the desktop around it.
+//! Desktop environment services.
 //!
-//! Nothing here blocks the caller: what takes time runs on a thread of its own
-//! and reports through the function that was given to it. That function is
-//! called on the other thread, so it hands over what it got and wakes the window.
+//! Nothing here blocks the caller. Slow work runs on its own thread and reports through a callback.
+//! The callback runs on that thread, so it should pass on its result and wake the UI.
 
 pub mod autostart;
 pub mod camera;
@@ -19,35 +18,34 @@ pub mod tray;
 mod pdf;
 mod portal;
 
-/// The name by which desktops know the program: of its desktop file, its icon
-/// and its windows.
+/// The application id, used for the desktop file, the icon and the windows.
 pub const APP_ID: &str = "org.tortalk.Desktop";
 
-/// The name by which people know it.
+/// The user-visible application name.
 pub const APP_NAME: &str = "torTalk";
 
-/// A picture of 8-bit colours.
+/// An 8-bit RGBA image.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Picture {
     /// Width and height.
     pub size: [usize; 2],
-    /// Red, green, blue and opacity of each dot, line by line from the top.
+    /// RGBA values of each pixel, row by row from the top.
     pub rgba: Vec<u8>,
 }
 
 impl std::fmt::Debug for Picture {
-    /// Leaves the dots out: they may show an address or a face.
+    /// Omits the pixels, which may show an address or a face.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Picture").field("size", &self.size).finish_non_exhaustive()
     }
 }
 
-/// The desktop or the system has no such thing.
+/// The desktop or OS does not support the feature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("not supported on this desktop")]
 pub struct NotHere;
 
-/// Runs `work` on a thread with a name, for what takes time.
+/// Runs slow `work` on a named background thread.
 fn aside(name: &str, work: impl FnOnce() + Send + 'static) {
     let thread = std::thread::Builder::new().name(name.to_owned());
     if let Err(error) = thread.spawn(work) {

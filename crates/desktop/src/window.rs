@@ -1,6 +1,5 @@
-//! The window: what stands where. Views paint what [`State`] holds and return what
-//! the person does; what only a view needs (a menu that is open, a text that is being
-//! typed) is in its own `Memory`.
+//! The window's layout. Views render [`State`] and return the user's actions. View-local state,
+//! such as an open menu or text being typed, is in each view's own state type.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -28,25 +27,25 @@ pub mod talk;
 #[cfg(test)]
 pub(crate) mod access;
 
-/// Below this width there is one column: the list or what was chosen in it.
+/// Below this width the window has one column: the sidebar or the selected page.
 const ONE_COLUMN: f32 = 720.0;
-/// The width of the list.
+/// The width of the sidebar.
 const SIDE: f32 = 320.0;
 
-/// What a view paints from.
+/// The read-only inputs of a view.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
-    /// Everything that is known.
+    /// The application state.
     pub state: &'a State,
-    /// The texts of the person's language.
+    /// The UI strings in the user's language.
     pub words: &'a Words,
-    /// Milliseconds since 1970.
+    /// Unix time in milliseconds.
     pub now: u64,
-    /// There is one column.
+    /// True if the window has one column.
     pub narrow: bool,
 }
 
-/// What the views remember between frames.
+/// View state that persists between frames.
 #[derive(Default)]
 pub struct Memory {
     side: side::Memory,
@@ -54,11 +53,11 @@ pub struct Memory {
     people: people::Memory,
     settings: settings::Memory,
     quick: quick::Memory,
-    /// Somebody typed into a field in the last frame.
+    /// True if a text field had the focus in the last frame.
     typing: bool,
 }
 
-/// Paints everything; what the person did is added to `out`.
+/// Renders the window and appends the user's actions to `out`.
 pub fn show(
     ui: &mut Ui,
     state: &State,
@@ -83,7 +82,7 @@ pub fn show(
     edit_menu::show(ui, words);
 }
 
-/// Paints an open profile.
+/// Renders the window for an open profile.
 fn show_profile(
     ui: &mut Ui,
     all: Rect,
@@ -142,7 +141,7 @@ fn show_profile(
     keep_size(ui, scene, out);
 }
 
-/// What keys have made larger or smaller stays so, after the next start too.
+/// Persists a zoom level that was changed with the keyboard.
 fn keep_size(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     let (prefs, scale) = (&scene.state.prefs, ui.ctx().zoom_factor());
     if (scale - prefs.scale).abs() > 0.001 {
@@ -151,12 +150,12 @@ fn keep_size(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     }
 }
 
-/// The list and the rest; the list stands where a line of the language begins.
+/// Splits the window into sidebar and page. The sidebar is at the start of the reading direction.
 fn columns(ui: &Ui, all: Rect, narrow: bool) -> (Rect, Rect) {
     if narrow { (all, all) } else { Side::of(ui).split(all, SIDE) }
 }
 
-/// A part of the window with its own names for what is in it.
+/// Renders `content` clipped to `rect`, in its own id scope.
 pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl FnOnce(&mut Ui)) {
     ui.scope_builder(UiBuilder::new().id_salt(name).max_rect(rect), |ui| {
         ui.set_clip_rect(rect);
@@ -167,7 +166,7 @@ pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl Fn
 /// Shortcut for "Lock now". It also works while the recovery sheet is open.
 const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L);
 
-/// Keys that hold everywhere.
+/// Handles the global keyboard shortcuts.
 fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     let pressed = |modifiers, key| {
         ui.input_mut(|input| input.consume_shortcut(&KeyboardShortcut::new(modifiers, key)))
@@ -216,8 +215,7 @@ fn keys(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     }
 }
 
-/// Esc leads back, unless a view took it to close something or it has left a field of the
-/// settings.
+/// Navigates back on Esc, unless a view consumed the key or it only left a settings field.
 fn back(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let was_typing = std::mem::replace(&mut memory.typing, ui.ctx().text_edit_focused());
     let to = match &scene.state.page {

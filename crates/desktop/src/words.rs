@@ -1,9 +1,8 @@
-//! Every text of the window, in the language of the person.
+//! Localisation: all UI strings in the user's language.
 //!
-//! The texts stand in `locales/LANGUAGE/*.ftl` (Project Fluent), one file for each
-//! part of the window; English is complete, and what another language lacks is
-//! English. A name that is put into a sentence is set apart from it, so that a
-//! Hebrew name does not turn the words around it.
+//! The strings are in `locales/LANGUAGE/*.ftl` (Project Fluent), one file per area of the UI.
+//! English is complete and is the fallback for other languages. Interpolated names are
+//! bidi-isolated, so that a Hebrew name does not reorder the words around it.
 
 use std::borrow::Cow;
 
@@ -22,9 +21,9 @@ mod tests;
 
 pub use language::{LANGUAGES, Language};
 
-/// The texts of one language, with English behind them.
+/// The strings of one language, with English as the fallback.
 pub struct Words {
-    /// Which.
+    /// The language.
     pub language: &'static Language,
     own: FluentBundle<FluentResource>,
     english: FluentBundle<FluentResource>,
@@ -32,39 +31,39 @@ pub struct Words {
 }
 
 impl Words {
-    /// The texts of the language with this code; English for one that there is not.
+    /// Loads the language with this code, or English if it is unknown.
     pub fn of(code: &str) -> Self {
         let language = Language::find(code);
         let formats = when::Formats::new(language.code, "", Clock::System);
         Self { language, own: bundle(language.code), english: bundle("en"), formats }
     }
 
-    /// The same texts, with times and dates as the locale named `system` writes them.
+    /// Returns the same strings with the time and date formats of the locale `system`.
     #[must_use]
     pub fn with_time_locale(self, system: &str, clock: Clock) -> Self {
         Self { formats: when::Formats::new(self.language.code, system, clock), ..self }
     }
 
-    /// The language that the system is set to.
+    /// Loads the system's language.
     pub fn of_system() -> Self {
         Self::of(&sys_locale::get_locale().unwrap_or_default())
     }
 
-    /// A text without a place for anything.
+    /// Returns a message that takes no arguments.
     pub fn say(&self, id: &str) -> Cow<'_, str> {
         let text = self.look_up(id, None);
         debug_assert!(text.is_some(), "there is no text called {id}");
         text.unwrap_or_else(|| Cow::Owned(id.to_owned()))
     }
 
-    /// A text with names and numbers put in.
+    /// Formats a message with arguments.
     pub fn tell(&self, id: &str, with: &[(&'static str, Value<'_>)]) -> String {
         let text = self.find(id, with);
         debug_assert!(text.is_some(), "there is no text called {id}");
         text.unwrap_or_else(|| id.to_owned())
     }
 
-    /// The same where it is not known whether there is such a text.
+    /// Formats a message with arguments, or returns `None` if it does not exist.
     pub fn find(&self, id: &str, with: &[(&'static str, Value<'_>)]) -> Option<String> {
         let args = with.iter().map(|(name, value)| (*name, value.to_fluent()));
         let args: FluentArgs<'_> = args.collect();
@@ -74,18 +73,18 @@ impl Words {
     fn look_up<'a>(&'a self, id: &str, args: Option<&'a FluentArgs<'a>>) -> Option<Cow<'a, str>> {
         [&self.own, &self.english].into_iter().find_map(|bundle| {
             let pattern = bundle.get_message(id)?.value()?;
-            // What is missing in a translation is found by the tests.
+            // Formatting errors in translations are caught by the tests.
             Some(bundle.format_pattern(pattern, args, &mut Vec::new()))
         })
     }
 }
 
-/// What is put into a text.
+/// A message argument.
 #[derive(Debug, Clone, Copy)]
 pub enum Value<'a> {
-    /// A name or another text.
+    /// A name or other text.
     Text(&'a str),
-    /// A number, which decides the form of the words around it.
+    /// A number, which selects the plural form.
     Number(u64),
 }
 
@@ -93,7 +92,7 @@ impl<'a> Value<'a> {
     fn to_fluent(self) -> FluentValue<'a> {
         match self {
             Self::Text(text) => FluentValue::from(text),
-            // Counts of people and messages are far below what a float holds exactly.
+            // Counts of people and messages are far below the exact range of a float.
             Self::Number(number) => FluentValue::from(number),
         }
     }
@@ -123,7 +122,7 @@ impl From<usize> for Value<'_> {
     }
 }
 
-/// A line of the node, which begins small, as a sentence.
+/// Capitalises a message from the node, which starts in lower case.
 pub fn sentence(line: &str) -> String {
     let mut letters = line.chars();
     let first = letters.next();
@@ -136,7 +135,7 @@ fn bundle(code: &str) -> FluentBundle<FluentResource> {
     for text in files::of(code) {
         let resource = match FluentResource::try_new((*text).to_owned()) {
             Ok(resource) => resource,
-            // A text with a mistake is left out, and a test finds it.
+            // An entry with a syntax error is skipped; a test catches it.
             Err((resource, _)) => resource,
         };
         bundle.add_resource_overriding(resource);
@@ -144,7 +143,7 @@ fn bundle(code: &str) -> FluentBundle<FluentResource> {
     bundle
 }
 
-/// A text with names and numbers: `say!(words, "chat-with", name = &person.name)`.
+/// Formats a localised message: `say!(words, "chat-with", name = &person.name)`.
 #[macro_export]
 macro_rules! say {
     ($words:expr, $id:literal) => {

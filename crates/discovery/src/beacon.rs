@@ -1,8 +1,7 @@
 //! Hello beacons over UDP multicast (spec/discovery.md).
 //!
-//! One socket per IPv4 address and one per interface with IPv6, so that each
-//! packet is known to come from the network of that socket. Sending is a plain
-//! system call that does not wait and can be made from any thread.
+//! There is one socket per IPv4 address and one per IPv6 interface, so each packet is known to come
+//! from that socket's network. Sending is a non-blocking system call that any thread can make.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -41,7 +40,7 @@ struct Shared {
     counts: Counts,
 }
 
-/// What a beacon says.
+/// The contents of outgoing beacons.
 #[derive(Debug)]
 struct Said {
     tcp_port: u16,
@@ -58,7 +57,7 @@ impl Said {
 }
 
 impl BeaconSender {
-    /// A sender without sockets; [`Beacons`] brings them.
+    /// Creates a sender without sockets. [`Beacons`] opens them.
     pub fn new(tcp_port: u16, instance_id: InstanceId, groups: Groups) -> Self {
         let said = Said { tcp_port, instances: Instances::begin(instance_id) };
         Self(Arc::new(Shared {
@@ -69,10 +68,10 @@ impl BeaconSender {
         }))
     }
 
-    /// Sends one beacon on every socket and says on how many it went out.
+    /// Sends one beacon on every socket and returns the number of successful sends.
     ///
-    /// It never waits. An interface that cannot send at this moment is left out:
-    /// the next beacon comes soon.
+    /// Never blocks. An interface that cannot send right now is skipped, since the next beacon
+    /// follows soon.
     pub fn send(&self) -> usize {
         let shared = &self.0;
         let datagram = shared.said().datagram();
@@ -92,13 +91,13 @@ impl BeaconSender {
         sent
     }
 
-    /// Says another instance from now on. Beacons that come back with a former one are known for
-    /// our own.
+    /// Announces a new instance id from now on. Looped-back beacons with a previous id are still
+    /// recognised as our own.
     pub fn rename(&self, instance_id: InstanceId) {
         self.0.said().instances.renew(instance_id);
     }
 
-    /// What went out and came in on each socket, gone ones left out.
+    /// Returns the counters of each open socket.
     pub fn counts(&self) -> Vec<BeaconCount> {
         let keys: Vec<SocketKey> = self.0.sockets().keys().cloned().collect();
         keys.iter().map(|key| self.0.counts.of(key)).collect()
@@ -115,8 +114,8 @@ impl Shared {
     }
 }
 
-/// Keeps a [`BeaconSender`]'s sockets in step with the interfaces and reports
-/// what they hear. Dropping it closes them all.
+/// Keeps a [`BeaconSender`]'s sockets in sync with the interfaces and reports received beacons.
+/// Dropping it closes all sockets.
 #[derive(Debug)]
 pub struct Beacons {
     sender: BeaconSender,
@@ -124,9 +123,10 @@ pub struct Beacons {
 }
 
 impl Beacons {
-    /// Opens sockets on `interfaces` and follows them.
+    /// Opens sockets on `interfaces` and tracks their changes.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime with timers and sockets.
     pub fn start(
         sender: BeaconSender,
@@ -163,7 +163,7 @@ impl Follower {
         keep_in_step(interfaces, |wanted| self.follow(wanted)).await;
     }
 
-    /// Closes what is not wanted, opens what is missing; whether all are open.
+    /// Closes unwanted sockets and opens missing ones. Returns true if all are open.
     // req: DSC-13
     fn follow(&mut self, wanted: &[SocketKey]) -> bool {
         self.listeners.retain(|key, _| wanted.contains(key));
@@ -212,7 +212,7 @@ async fn listen(
     budget: Arc<Mutex<SourceBudget>>,
     events: mpsc::Sender<DiscoveryEvent>,
 ) {
-    // One byte more than a beacon may have: what fills it is too long.
+    // One byte more than the maximum, to detect oversized datagrams.
     let mut buffer = [0; BEACON_BYTES_MAX + 1];
     loop {
         match socket.recv_from(&mut buffer).await {
@@ -235,7 +235,7 @@ async fn listen(
     }
 }
 
-/// Checks one datagram, the cheap checks first.
+/// Validates a datagram, cheapest checks first.
 fn heard(
     datagram: &[u8],
     source: SocketAddr,
@@ -262,7 +262,7 @@ fn heard(
     Some(DiscoveryEvent::Heard { address, instance_id: beacon.instance })
 }
 
-/// Reports a hint; a full channel loses it, and it will come again.
+/// Emits a hint. It is dropped if the channel is full, and will recur.
 pub(crate) fn tell(events: &mpsc::Sender<DiscoveryEvent>, event: DiscoveryEvent) {
     if let Err(error) = events.try_send(event) {
         tracing::debug!(%error, "dropped a discovery hint");

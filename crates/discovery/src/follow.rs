@@ -1,4 +1,4 @@
-//! Follows interfaces and the networks that they are on.
+//! Monitors interfaces and the networks they are attached to.
 
 use std::io;
 use std::time::Duration;
@@ -11,16 +11,15 @@ use tortalk_settings::TrustedNetwork;
 use super::interfaces::{self, Interface, InterfaceChoice, Usable};
 use super::networks::{self, Changes, Networks};
 
-/// How often the system is asked where it does not tell of changes.
+/// The polling interval without change notifications from the OS.
 const LOOK_EVERY: Duration = Duration::from_secs(2);
-/// How often it is asked where it does: nothing should be left to find then.
+/// The fallback polling interval with notifications. It should find nothing new.
 const LOOK_AGAIN: Duration = Duration::from_secs(30);
-/// The shortest time between two looks because of what it tells: others on a network can make
-/// it tell much.
+/// The minimum interval between scans triggered by notifications, because other hosts on the
+/// network can provoke many.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// Follows the usable interfaces as they come and go. An answer of the system takes
-/// microseconds.
+/// Tracks the usable interfaces. Querying the OS takes microseconds.
 #[derive(Debug)]
 pub(crate) struct InterfaceWatch {
     networks: Networks,
@@ -28,17 +27,18 @@ pub(crate) struct InterfaceWatch {
 }
 
 impl InterfaceWatch {
-    /// Looks once now and then goes on. `safety` says whether Safety's rules hold, from the
-    /// moment on at which it is being switched on.
+    /// Scans once, then keeps monitoring. `safety` is true from the moment Safety starts being
+    /// switched on.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime with timers and sockets.
     pub(crate) fn start(
         choice: InterfaceChoice,
         mut safety: watch::Receiver<bool>,
         trusted: &[TrustedNetwork],
     ) -> Self {
-        // Before the first look: what changes after it is told.
+        // Subscribe before the first scan, so that no change is missed.
         let changes = Changes::start()
             .inspect_err(
                 |error| tracing::debug!(%error, "network change notifications are unavailable"),
@@ -55,7 +55,7 @@ impl InterfaceWatch {
         Self { networks, task }
     }
 
-    /// The usable interfaces, now and after each change.
+    /// Subscribes to the usable interfaces.
     pub(crate) fn subscribe(&self) -> watch::Receiver<Usable> {
         self.networks.usable()
     }
@@ -102,27 +102,27 @@ async fn follow(
     }
 }
 
-/// Returns when the system tells of a change, and not before a time.
+/// Waits for a change notification from the OS, but at least until `not_before`.
 async fn told(changes: Option<&mut Changes>, not_before: Instant) -> io::Result<()> {
     let Some(changes) = changes else { return std::future::pending().await };
     tokio::time::sleep_until(not_before).await;
     changes.next().await
 }
 
-/// Asks the system. Returns the chosen interfaces.
+/// Queries the OS and returns the chosen interfaces.
 fn look(networks: &Networks, choice: &InterfaceChoice) -> io::Result<Vec<Interface>> {
     let chosen = interfaces::all().map(|all| -> Vec<Interface> {
         all.into_iter().filter(|interface| choice.includes(interface)).collect()
     });
-    // After the addresses: they are never newer than what is known of their network.
+    // Read after the addresses, so that the network data is never older than they are.
     let attached = chosen.as_ref().ok().and_then(|chosen| {
         let indices = chosen.iter().map(|interface| interface.index).collect();
         networks::look(&indices)
             .inspect_err(|error| tracing::debug!(%error, "cannot list the gateways"))
             .ok()
     });
-    // Where the system does not answer, what was known stays: sockets are not closed for a
-    // hiccup. With Safety on they are.
+    // If the query fails, keep the previous state, so that a transient error does not close
+    // sockets. With Safety on they are closed.
     networks.see(chosen.as_ref().ok().cloned(), attached);
     chosen
 }

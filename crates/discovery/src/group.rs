@@ -1,8 +1,7 @@
-//! Sockets that send to multicast groups and hear them, on the interfaces alone that may be
-//! used.
+//! Multicast sockets, restricted to the usable interfaces.
 //!
-//! One socket per IPv4 address and one per interface with IPv6, so that each packet is known
-//! to come from the network of that socket.
+//! There is one socket per IPv4 address and one per IPv6 interface, so each packet is known to come
+//! from that socket's network.
 
 use std::fmt;
 use std::io;
@@ -16,14 +15,14 @@ use tokio::task::AbortHandle;
 use super::LEAVING;
 use super::interfaces::{Interface, InterfaceKind, Usable, is_link_local_v6, tie};
 
-/// A socket that could not be opened, or that failed, is tried again after this.
+/// The retry delay for a socket that failed or could not be opened.
 pub(crate) const RETRY_AFTER: Duration = Duration::from_secs(2);
-/// Whether sockets are bound to their group, and so hear nothing else on its port. Elsewhere
-/// such a socket cannot send, as on macOS, or cannot be, as on Windows. There the system hands
-/// a group's datagrams to those sockets alone that joined it on the interface they came by.
+/// True if sockets are bound to the group address and so receive nothing else on the port. On macOS
+/// such a socket cannot send, and Windows rejects the bind. Those systems deliver a group's
+/// datagrams only to sockets that joined it on the receiving interface.
 const GROUP_IS_BOUND: bool = cfg!(any(target_os = "linux", target_os = "android"));
 
-/// Where datagrams are sent and heard.
+/// The multicast groups and port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Groups {
     /// The IPv4 group.
@@ -32,12 +31,12 @@ pub struct Groups {
     pub v6: Ipv6Addr,
     /// The UDP port of both.
     pub port: u16,
-    /// The TTL or hop limit of what is sent there.
+    /// The TTL or hop limit of outgoing datagrams.
     pub hops: u32,
 }
 
 impl Groups {
-    /// Those of beacons.
+    /// The beacon groups.
     // req: DSC-09, DSC-10
     pub const PROTOCOL: Self = Self {
         v4: Ipv4Addr::new(239, 1, 2, 3),
@@ -56,7 +55,7 @@ impl Default for Groups {
 /// The network that one socket belongs to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum SocketKey {
-    /// One IPv4 address with its on-link prefix; tied to its interface while Safety is on.
+    /// One IPv4 address with its on-link prefix. Bound to its interface while Safety is on.
     V4 { own: Ipv4Addr, interface: Interface, tied: bool },
     /// One interface with a link-local IPv6 address.
     V6 { index: u32, name: String },
@@ -74,7 +73,7 @@ impl SocketKey {
         }
     }
 
-    /// All that may be open now.
+    /// Returns the keys of all sockets that may be open now.
     pub(crate) fn all(usable: &Usable) -> Vec<Self> {
         let mut keys: Vec<Self> = usable.iter().filter_map(Self::of).collect();
         for key in &mut keys {
@@ -94,7 +93,7 @@ impl SocketKey {
         }
     }
 
-    /// Whether a packet from `source` can come from this network.
+    /// Returns true if a packet from `source` can originate on this network.
     pub(crate) fn is_on_link(&self, source: &SocketAddr) -> bool {
         match (self, source) {
             (Self::V4 { interface, .. }, SocketAddr::V4(v4)) => {
@@ -121,7 +120,8 @@ impl SocketKey {
                 if *tied {
                     tie(&SockRef::from(&socket), interface)?;
                 }
-                // Before the group is joined: it fails where they are confused.
+                // Do this before joining the group, because it fails if the interfaces are mixed
+                // up.
                 socket.set_multicast_if_v4(own)?;
                 socket.join_multicast_v4(&groups.v4, own)?;
                 socket.set_multicast_loop_v4(true)?;
@@ -159,7 +159,7 @@ impl SocketKey {
 }
 
 impl fmt::Debug for SocketKey {
-    /// For logs, in which no address belongs.
+    /// Omits addresses, which must not be logged.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::V4 { interface, .. } => write!(f, "IPv4 on {}", interface.name),
@@ -168,7 +168,7 @@ impl fmt::Debug for SocketKey {
     }
 }
 
-/// Several nodes on one machine hear the same beacons.
+/// Enables port reuse, so that several nodes on one host receive the same beacons.
 // req: DSC-15
 fn share_port(socket: &Socket) -> io::Result<()> {
     socket.set_reuse_address(true)?;
@@ -177,7 +177,7 @@ fn share_port(socket: &Socket) -> io::Result<()> {
     Ok(())
 }
 
-/// A task that ends with its handle.
+/// A task that is aborted when its handle is dropped.
 #[derive(Debug)]
 pub(crate) struct Task(AbortHandle);
 
@@ -193,8 +193,8 @@ impl Drop for Task {
     }
 }
 
-/// Has `follow` open and close sockets as interfaces come and go. It is told what may be open
-/// now, and says whether all of it is.
+/// Calls `follow` to open and close sockets as interfaces change. `follow` receives the sockets
+/// that may be open and returns true if all of them are.
 pub(crate) async fn keep_in_step(
     mut interfaces: watch::Receiver<Usable>,
     mut follow: impl FnMut(&[SocketKey]) -> bool,
@@ -216,7 +216,7 @@ pub(crate) async fn keep_in_step(
         }
         tokio::select! {
             changed = interfaces.changed() => {
-                // The watch is gone: these interfaces are the last ones.
+                // The sender is gone, so the list will not change again.
                 if changed.is_err() {
                     std::future::pending::<()>().await;
                 }

@@ -1,7 +1,7 @@
-//! Which interfaces may be used, and what is on-link.
+//! Usable interfaces and on-link checks.
 //!
-//! [`Usable`] is the one answer to "is this on my network?" in the whole node: what is
-//! dialled, who is let in, where beacons go.
+//! [`Usable`] is the node's single source of truth for "is this address on my network?". It governs
+//! dialling, accepting and beacons.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -14,8 +14,8 @@ pub use device::tie;
 
 mod device;
 
-/// Starts of the names of interfaces that lead elsewhere than to the LAN:
-/// tunnels, virtual machines' and containers' ends, bridges.
+/// Name prefixes of interfaces that do not lead to the LAN: tunnels, virtual machines, containers
+/// and bridges.
 const LEFT_OUT: &[&str] = &[
     "tun",
     "tap",
@@ -57,39 +57,39 @@ const LEFT_OUT: &[&str] = &[
 pub struct Interface {
     /// The system's name for the interface.
     pub name: String,
-    /// The system's number for it: the scope id of link-local IPv6 addresses.
+    /// The interface index, which is the scope id of link-local IPv6 addresses.
     pub index: u32,
     /// The address.
     pub ip: IpAddr,
-    /// How many leading bits of the address are the on-link prefix.
+    /// The length of the on-link prefix in bits.
     pub prefix_len: u8,
-    /// What the interface leads to.
+    /// The kind of interface.
     pub kind: InterfaceKind,
 }
 
-/// What an interface leads to.
+/// The kind of an interface.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InterfaceKind {
-    /// This machine only.
+    /// This host only.
     Loopback,
-    /// A network with many machines.
+    /// A multi-access network.
     Network,
-    /// One machine: tunnels and serial lines.
+    /// A single remote host: tunnels and serial lines.
     PointToPoint,
 }
 
-/// Which interfaces the user wants.
+/// The user's interface selection.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum InterfaceChoice {
     /// Loopback and every network but tunnels, containers and bridges.
     #[default]
     Usual,
-    /// Exactly these, whatever they are.
+    /// Exactly the named interfaces, of any kind.
     Named(BTreeSet<String>),
 }
 
 impl InterfaceChoice {
-    /// Whether the user wants this interface.
+    /// Returns true if the interface is selected.
     // req: DSC-12
     pub fn includes(&self, interface: &Interface) -> bool {
         match self {
@@ -102,23 +102,23 @@ impl InterfaceChoice {
     }
 }
 
-/// Tunnels, containers and bridges, by what systems call them.
+/// Recognises tunnels, containers and bridges by name.
 fn is_left_out(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    // `br0` is a bridge, `bridge0` too; `brcm0` could be a card.
+    // `br0` and `bridge0` are bridges, but `brcm0` could be a network card.
     let numbered_bridge =
         name.strip_prefix("br").is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
     numbered_bridge || LEFT_OUT.iter().any(|start| name.starts_with(start))
 }
 
 impl Interface {
-    /// Whether `ip` is a host inside this address's on-link prefix.
+    /// Returns true if `ip` is a host address in this address's on-link prefix.
     pub fn contains(&self, ip: IpAddr) -> bool {
         match (self.ip, ip) {
             (IpAddr::V4(own), IpAddr::V4(ip)) => {
                 let (own, ip_bits) = (u32::from(own), u32::from(ip));
                 let host = u32::MAX.checked_shr(self.prefix_len.into()).unwrap_or(0);
-                // The first and the last address of a network are no hosts.
+                // Exclude the network and broadcast addresses.
                 let is_host = self.prefix_len >= 31
                     || ip_bits & host != 0 && ip_bits & host != host
                     || ip.is_loopback();
@@ -136,7 +136,7 @@ impl Interface {
         }
     }
 
-    /// The on-link prefix: its first address and its bits.
+    /// Returns the on-link prefix as network address and length.
     pub(crate) fn network(&self) -> (IpAddr, u8) {
         let first = match self.ip {
             IpAddr::V4(v4) => {
@@ -151,7 +151,8 @@ impl Interface {
         (first, self.prefix_len)
     }
 
-    /// Whether so much is on-link here that a router could mean far addresses by it.
+    /// Returns true if the prefix is so short that a router could use it to make remote addresses
+    /// look on-link.
     const fn is_wide(&self) -> bool {
         match self.ip {
             IpAddr::V4(_) => self.prefix_len < 8,
@@ -164,11 +165,11 @@ const fn is_unicast_v4(ip: Ipv4Addr) -> bool {
     !ip.is_multicast() && !ip.is_broadcast() && !ip.is_unspecified()
 }
 
-/// Whether `address` is on the LAN: in an on-link prefix of one of
-/// `interfaces`, link-local, or loopback (DSC-18).
+/// Returns true if `address` is on the LAN: in an on-link prefix of one of `interfaces`,
+/// link-local, or loopback (DSC-18).
 ///
-/// A link-local IPv6 address counts with the scope id of one of `interfaces`
-/// only: without it nobody can be reached there.
+/// A link-local IPv6 address counts only with the scope id of one of `interfaces`, because it is
+/// unreachable otherwise.
 pub fn is_on_link(address: &SocketAddr, interfaces: &[Interface]) -> bool {
     match address {
         SocketAddr::V4(v4) => {
@@ -189,20 +190,20 @@ pub fn is_on_link(address: &SocketAddr, interfaces: &[Interface]) -> bool {
     }
 }
 
-/// The interfaces that may be used at the moment.
+/// The interfaces that may currently be used.
 ///
-/// With Safety off these are the chosen ones. With Safety on, of the chosen ones only
-/// loopback and those on trusted networks.
+/// With Safety off these are all chosen interfaces. With Safety on, only those that are loopback or
+/// on trusted networks.
 ///
-/// Who has opened sockets by such a list keeps a clone of it until they are closed:
+/// Code that opens sockets based on this list keeps a clone until they are closed.
 /// [`Usable::others_gone`] waits for that.
 #[derive(Debug, Clone, Default)]
 pub struct Usable {
     interfaces: Vec<Interface>,
     strict: bool,
-    /// Gone when the last clone of this list is.
+    /// A guard that is released when the last clone of this list is dropped.
     _held: Option<watch::Receiver<()>>,
-    /// Lists before this one that somebody still had.
+    /// Earlier lists that were still held.
     others: Vec<watch::Sender<()>>,
 }
 
@@ -215,7 +216,7 @@ impl PartialEq for Usable {
 impl Eq for Usable {}
 
 impl Usable {
-    /// Those that may be used with Safety on.
+    /// Returns the subset that may be used with Safety on.
     pub fn with_safety(chosen: Vec<Interface>, is_trusted: impl Fn(&Interface) -> bool) -> Self {
         let mut interfaces = chosen;
         interfaces.retain(|found| {
@@ -232,36 +233,38 @@ impl Usable {
         Self { interfaces, strict: true, ..Self::default() }
     }
 
-    /// The same list, in the place of `others`. Returns what is closed when nobody has it.
+    /// Marks this list as superseding `others`. Returns a sender that closes when the last clone of
+    /// this list is dropped.
     pub(crate) fn after(&mut self, others: Vec<watch::Sender<()>>) -> watch::Sender<()> {
         let (hold, held) = watch::channel(());
         (self._held, self.others) = (Some(held), others);
         hold
     }
 
-    /// Returns when nobody acts on an earlier list any more: what was open because of it and
-    /// may not be now is closed.
+    /// Waits until all earlier lists are released, which means that every socket that is no longer
+    /// allowed has been closed.
     pub async fn others_gone(&self) {
         for other in &self.others {
             other.closed().await;
         }
     }
 
-    /// Whether Safety's rules have made this list. Who switches Safety on waits for it.
+    /// Returns true if this list was built under Safety's rules. Switching Safety on waits for such
+    /// a list.
     pub const fn is_strict(&self) -> bool {
         self.strict
     }
 
-    /// Whether another list has an interface to a network that this one has not.
+    /// Returns true if `other` has a non-loopback interface that this list lacks.
     pub(crate) fn lacks_network_of(&self, other: &Self) -> bool {
         let leads_out = |found: &&Interface| found.kind != InterfaceKind::Loopback;
         other.iter().filter(leads_out).any(|found| !self.interfaces.contains(found))
     }
 
-    /// Whether an address may be reached directly as one of this network.
+    /// Returns true if an address is local and may be reached directly.
     ///
-    /// With Safety off that is [`is_on_link`]. With Safety on, an address is local by an
-    /// interface of this list or not at all.
+    /// With Safety off this is [`is_on_link`]. With Safety on, the address must be loopback or
+    /// on-link for an interface in this list.
     pub fn is_local(&self, address: &SocketAddr) -> bool {
         if !self.strict {
             return is_on_link(address, &self.interfaces);
@@ -269,7 +272,7 @@ impl Usable {
         address.ip().to_canonical().is_loopback() || self.interface_to(address).is_some()
     }
 
-    /// The interface that an address is on-link by.
+    /// Returns the interface on which an address is on-link.
     pub fn interface_to(&self, address: &SocketAddr) -> Option<&Interface> {
         self.interfaces.iter().find(|interface| match address {
             SocketAddr::V6(v6) if v6.ip().is_unicast_link_local() => {
@@ -281,7 +284,7 @@ impl Usable {
 }
 
 impl From<Vec<Interface>> for Usable {
-    /// With Safety off.
+    /// Builds the list for Safety off.
     fn from(chosen: Vec<Interface>) -> Self {
         Self { interfaces: chosen, ..Self::default() }
     }
@@ -295,10 +298,11 @@ impl Deref for Usable {
     }
 }
 
-/// All addresses of the system's interfaces that are up, in a stable order.
+/// Returns all addresses of the interfaces that are up, in a stable order.
 ///
 /// # Errors
-/// When the system does not tell.
+///
+/// If the OS query fails.
 pub fn all() -> io::Result<Vec<Interface>> {
     let mut all: Vec<Interface> = if_addrs::get_if_addrs()?
         .into_iter()
@@ -313,7 +317,7 @@ pub fn all() -> io::Result<Vec<Interface>> {
                 if_addrs::IfAddr::V4(v4) => v4.prefixlen,
                 if_addrs::IfAddr::V6(v6) => v6.prefixlen,
             };
-            // An interface without an index went away while we asked.
+            // An interface without an index disappeared during the query.
             let index = found.index?;
             Some(Interface { ip: found.ip(), name: found.name, index, prefix_len, kind })
         })
@@ -323,10 +327,10 @@ pub fn all() -> io::Result<Vec<Interface>> {
     Ok(all)
 }
 
-/// The addresses that a host written as an IP address can mean; `None` for a name.
+/// Returns the socket addresses that an IP literal can denote, or `None` for a host name.
 ///
-/// A link-local one of IPv6 is reached by its interface alone, which may stand behind a `%`, by
-/// its name or number. Where none does, each network is meant that has such addresses.
+/// A link-local IPv6 address needs an interface, given by name or index after `%`. Without one, it
+/// expands to every network interface that has a link-local address.
 pub fn meant_by(host: &str, port: u16, here: &[Interface]) -> Option<Vec<SocketAddr>> {
     let (ip, scope) = host.split_once('%').map_or((host, None), |(ip, scope)| (ip, Some(scope)));
     let ip: IpAddr = ip.parse().ok()?;
@@ -342,7 +346,7 @@ pub fn meant_by(host: &str, port: u16, here: &[Interface]) -> Option<Vec<SocketA
     Some(scopes.into_iter().map(|scope| SocketAddrV6::new(v6, port, 0, scope).into()).collect())
 }
 
-/// An IPv6 address that is worth nothing without its interface.
+/// Returns the address if it is link-local IPv6, and so needs an interface.
 pub(crate) const fn is_link_local_v6(ip: IpAddr) -> Option<Ipv6Addr> {
     match ip {
         IpAddr::V6(v6) if v6.is_unicast_link_local() => Some(v6),

@@ -41,32 +41,32 @@ pub mod mdns;
 pub mod networks;
 mod random;
 
-/// Systems say for so long, more than once, that a group was left.
+/// The OS keeps repeating its multicast leave reports for this long.
 const LEAVING: Duration = Duration::from_millis(1500);
 
-/// What the drivers report, into one bounded channel.
+/// An event that the drivers send into one bounded channel.
 ///
-/// When the channel is full an event is dropped: each is a hint that comes again.
+/// Events are dropped when the channel is full, because each is a hint that will recur.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DiscoveryEvent {
-    /// A beacon was heard.
+    /// A beacon was received.
     Heard {
         /// The packet's source address with the beacon's TCP port; a link-local
         /// IPv6 address has its scope id.
         address: SocketAddr,
-        /// Which start of which node sent it.
+        /// The id of the sending node's run.
         instance_id: InstanceId,
     },
-    /// mDNS names this on-link address.
+    /// mDNS announced this on-link address.
     Neighbour {
-        /// Where.
+        /// The neighbour's address.
         address: SocketAddr,
     },
-    /// An address of ours has become usable; its sockets are ready for beacons.
+    /// A local address became usable, and its sockets are ready for beacons.
     AddressUp,
 }
 
-/// Whether one way to find others is used.
+/// Enables or disables a discovery mechanism.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Use {
     /// On every chosen interface.
@@ -75,24 +75,24 @@ pub enum Use {
     Never,
 }
 
-/// What [`Discovery`] is started with.
+/// Options for [`Discovery`].
 #[derive(Debug, Clone)]
 pub struct DiscoveryOptions {
     /// The interfaces to be used.
     pub interfaces: InterfaceChoice,
-    /// Whether Safety's rules hold, now and after each change.
+    /// True while Safety's rules apply.
     pub safety: watch::Receiver<bool>,
     /// The networks that may be used with Safety on.
     pub trusted: Vec<TrustedNetwork>,
-    /// Whether to send and hear beacons.
+    /// Enables sending and receiving beacons.
     pub beacons: Use,
-    /// Whether to use mDNS; never on loopback.
+    /// Enables mDNS, which never runs on loopback.
     pub mdns: Use,
-    /// The TCP port that is announced, where the node listens.
+    /// The TCP listening port to announce.
     pub tcp_port: u16,
-    /// What this node is called until [`BeaconSender::rename`] says otherwise.
+    /// The instance id to announce until [`BeaconSender::rename`] changes it.
     pub instance_id: InstanceId,
-    /// The beacons' groups and port; only tests have others than the default.
+    /// The beacons' multicast groups and port. Only tests override the default.
     pub groups: Groups,
 }
 
@@ -106,7 +106,7 @@ pub struct Discovery {
     shown: Option<Shown>,
 }
 
-/// What a node does that lets itself be found.
+/// The drivers that run while the node is visible.
 #[derive(Debug)]
 struct Shown {
     _beacons: Option<Beacons>,
@@ -128,9 +128,10 @@ impl DiscoveryOptions {
 }
 
 impl Discovery {
-    /// Starts hidden: nothing is sent, joined or heard before [`Discovery::show`].
+    /// Starts hidden: nothing is sent, joined or received before [`Discovery::show`].
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime with timers and sockets.
     pub fn start(options: DiscoveryOptions, events: mpsc::Sender<DiscoveryEvent>) -> Self {
         let (choice, safety) = (options.interfaces.clone(), options.safety.clone());
@@ -139,8 +140,8 @@ impl Discovery {
         Self { options, events, watch, sender, shown: None }
     }
 
-    /// Joins the groups and starts mDNS. [`DiscoveryEvent::AddressUp`] follows
-    /// when there is an address. Does nothing when it was done already.
+    /// Joins the groups and starts mDNS. [`DiscoveryEvent::AddressUp`] follows once there is an
+    /// address. Idempotent.
     pub fn show(&mut self) {
         if self.shown.is_some() {
             return;
@@ -153,16 +154,16 @@ impl Discovery {
         self.shown = Some(Shown { _beacons: beacons, mdns, moves });
     }
 
-    /// Leaves the groups and ends mDNS: visibility `nobody` (DSC-22).
+    /// Leaves the groups and stops mDNS, for visibility `nobody` (DSC-22).
     pub fn hide(&mut self) {
         self.shown = None;
     }
 
-    /// Lets nothing remind others of what was said so far: mDNS names another peer.
+    /// Restarts mDNS with a new peer id, so that new announcements are unlinkable to earlier ones.
     // req: DSC-33
     pub fn begin_anew(&mut self) {
         if let Some(shown) = &mut self.shown {
-            // The old one ends first: two would answer each question.
+            // Stop the old responder first, or both would answer each query.
             shown.mdns = None;
             shown.moves = *self.watch.networks().moves().borrow();
             shown.mdns = self.options.start_mdns(&self.watch, &self.events);
@@ -180,13 +181,12 @@ impl Discovery {
         mdns.shut_down().await;
     }
 
-    /// What sends beacons; it stays valid while the node hides, and then sends
-    /// nothing.
+    /// Returns the beacon sender. It stays valid while the node is hidden, but sends nothing.
     pub fn sender(&self) -> BeaconSender {
         self.sender.clone()
     }
 
-    /// The interfaces that may be used, now and after each change.
+    /// Subscribes to the usable interfaces.
     pub fn interfaces(&self) -> watch::Receiver<Usable> {
         self.watch.subscribe()
     }

@@ -1,8 +1,8 @@
-//! Finding neighbours by mDNS, in the form that libp2p nodes use (spec/discovery.md, section 6).
+//! Peer discovery by mDNS, in libp2p's format (spec/discovery.md, section 6).
 //!
-//! Each network that may be used has a socket and a task of its own: it asks there, answers
-//! with this node's address there, and hears who answers. On loopback there is nobody to find
-//! who does not hear beacons.
+//! Each usable network has its own socket and task, which sends queries, responds with this node's
+//! address on that network, and receives responses. Loopback is skipped, because beacons reach
+//! every node there.
 
 mod message;
 mod schedule;
@@ -33,24 +33,24 @@ const GROUPS: Groups = Groups {
     port: 5353,
     hops: 255,
 };
-/// How long an announcement holds.
+/// The TTL of an announcement.
 const RECORD_TTL: Duration = Duration::from_secs(120);
 /// The range of the random delay before a multicast answer, in milliseconds. It keeps the
 /// responders on a network from colliding (RFC 6762, section 6).
 const ANSWER_DELAY_MS: RangeInclusive<u64> = 20..=120;
-/// Announcements that are kept.
+/// Maximum cached announcements.
 const RECORDS_MAX: usize = 4096;
-/// Neighbours are reported again after this: whoever could not be dialled, or
-/// whose link has ended, is tried anew.
+/// The interval at which neighbours are reported again, so that failed dials and closed links are
+/// retried.
 const REPORT_AGAIN: Duration = Duration::from_secs(30);
-/// Addresses that are reported in [`REPORT_SPAN`].
+/// Maximum addresses reported per [`REPORT_SPAN`].
 const REPORTS_MAX: usize = 64;
-/// The span that [`REPORTS_MAX`] is counted over.
+/// The sliding window for [`REPORTS_MAX`].
 const REPORT_SPAN: Duration = Duration::from_secs(10);
-/// The longest message that is read; longer ones do not fit into a packet of any network.
+/// The maximum message size. Larger messages do not fit in a packet on any network.
 const MESSAGE_BYTES_MAX: usize = 9000;
 
-/// A running mDNS. Dropping it ends it, sockets and all.
+/// A running mDNS service. Dropping it stops it and closes its sockets.
 #[derive(Debug)]
 pub struct Mdns {
     _task: Task,
@@ -58,10 +58,11 @@ pub struct Mdns {
 }
 
 impl Mdns {
-    /// Announces `tcp_port` on the networks of `interfaces`, asks for neighbours there, and
+    /// Announces `tcp_port` on the networks of `interfaces`, queries them for neighbours, and
     /// reports each as [`DiscoveryEvent::Neighbour`].
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime with timers and sockets.
     pub fn start(
         tcp_port: u16,
@@ -88,7 +89,7 @@ impl Mdns {
     }
 }
 
-/// What the tasks of all networks have in common.
+/// State shared by the per-network tasks.
 struct Shared {
     peer_id: String,
     /// Set at shutdown. The task of each socket holds a receiver until it has sent its goodbye.
@@ -171,7 +172,7 @@ impl Endpoint {
 
     async fn serve(&mut self) -> Infallible {
         let mut buffer = vec![0; MESSAGE_BYTES_MAX];
-        // It can be sent on from the first moment on.
+        // Wait until the socket is writable, so that the first send succeeds.
         let _ready = self.socket.writable().await;
         loop {
             match self.schedule.poll(Instant::now()) {
@@ -238,7 +239,7 @@ impl Shared {
         self.neighbours.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Where this node is reached on one network.
+    /// Returns this node's addresses on one network.
     fn own_addresses(&self, key: &SocketKey) -> Vec<SocketAddr> {
         let ips: Vec<IpAddr> = match key {
             SocketKey::V4 { own, .. } => vec![(*own).into()],
@@ -251,7 +252,7 @@ impl Shared {
         ips.into_iter().map(|ip| SocketAddr::new(ip, self.tcp_port)).collect()
     }
 
-    /// Notes and reports who has answered; whether it was somebody who can be dialled.
+    /// Records and reports the peers in a response. Returns true if any can be dialled.
     fn take(&self, answer: &[Named], source: SocketAddr) -> bool {
         let now = Instant::now();
         let mut found = false;
@@ -277,16 +278,16 @@ impl Shared {
 fn is_loopback(key: &SocketKey) -> bool {
     match key {
         SocketKey::V4 { interface, .. } => interface.kind == InterfaceKind::Loopback,
-        // There is none for it.
+        // Loopback never has an IPv6 socket.
         SocketKey::V6 { .. } => false,
     }
 }
 
-/// Where whoever has answered can be dialled: at the address that it came from, since it speaks
-/// for nobody else, and the port that it names.
+/// Returns the address to dial: the packet's source IP, since a responder may speak only for
+/// itself, with the announced port.
 fn address(named: &Named, source: SocketAddr, here: &[Interface]) -> Option<SocketAddr> {
     let port = named.address.port();
-    // One that is link-local is named without its scope.
+    // A link-local address is announced without its scope.
     let is_local =
         is_link_local_v6(named.address.ip()).is_some() || is_on_link(&named.address, here);
     // req: DSC-34
@@ -298,7 +299,7 @@ fn address(named: &Named, source: SocketAddr, here: &[Interface]) -> Option<Sock
     Some(address)
 }
 
-/// Who has answered of late.
+/// Cache of recent responders.
 #[derive(Debug, Default)]
 struct Neighbours {
     known: BTreeMap<SocketAddr, Known>,
@@ -307,13 +308,13 @@ struct Neighbours {
 
 #[derive(Debug)]
 struct Known {
-    /// Another one is another start of a node.
+    /// The peer id. A different id means a different run of a node.
     peer: String,
     until: Instant,
 }
 
 impl Neighbours {
-    /// Keeps what was announced, where there is room. Returns whether it is news.
+    /// Caches an announcement if there is room. Returns true if it is new.
     fn note(&mut self, address: SocketAddr, named: &Named, now: Instant) -> bool {
         if named.ttl.is_zero() {
             // A restarted node may already have announced itself at the same address.
@@ -335,14 +336,14 @@ impl Neighbours {
         is_news
     }
 
-    /// Those whose announcement still holds.
+    /// Returns the addresses whose announcement has not expired.
     fn all(&mut self, now: Instant) -> Vec<SocketAddr> {
         self.known.retain(|_, known| known.until > now);
         self.known.keys().copied().collect()
     }
 }
 
-/// When addresses were reported, as far as the budget looks back.
+/// Timestamps of the reports within the rate-limit window.
 #[derive(Debug, Default)]
 struct Reports(VecDeque<Instant>);
 

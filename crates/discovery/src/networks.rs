@@ -1,8 +1,7 @@
-//! Which networks this machine is on, and which of them the user trusts (spec/tor.md).
+//! The networks this host is attached to, and which of them the user trusts (spec/tor.md).
 //!
-//! A network is known by the link-layer address of its gateway. The system is asked what
-//! it knows of it; nothing is sent to find out, so that a network where nobody has spoken
-//! with the gateway yet is not trusted yet.
+//! A network is identified by its gateway's link-layer address, read from the OS. No packet is sent
+//! to obtain it, so a network is untrusted until the host has communicated with the gateway.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -27,14 +26,14 @@ pub(crate) use elsewhere::{Changes, look};
 #[cfg(target_os = "linux")]
 pub(crate) use linux::{Changes, look};
 
-/// A network that this machine is on.
+/// A network this host is attached to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Network {
-    /// The system's name for the interface that leads to it.
+    /// The name of the interface attached to it.
     pub interface: String,
-    /// `None` while it is not known which network it is: its gateway has not been spoken with.
+    /// `None` until the gateway's link-layer address is known.
     pub identity: Option<Identity>,
-    /// Whether the user trusts it.
+    /// True if the user trusts it.
     pub trusted: bool,
 }
 
@@ -48,17 +47,17 @@ impl From<&Network> for NetworkLine {
     }
 }
 
-/// What tells a network from others.
+/// The identifier of a network.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Identity {
     /// The interface and its gateway.
     Gateway(TrustedNetwork),
-    /// The on-link prefixes, where there is no gateway: another network may have the same.
+    /// The on-link prefixes, if there is no gateway. Another network may have the same ones.
     Prefixes(BTreeSet<(IpAddr, u8)>),
 }
 
 impl fmt::Display for Identity {
-    /// Without the interface.
+    /// Omits the interface.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Gateway(network) => network.gateway.fmt(f),
@@ -72,13 +71,13 @@ impl fmt::Display for Identity {
     }
 }
 
-/// What the system says of the network on an interface.
+/// The OS's view of the network on an interface.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Attached {
     /// The gateway of its default route.
     pub gateway: Gateway,
-    /// How often the interface has gone down, where the system counts that.
+    /// The number of times the interface has gone down, if the OS counts it.
     pub downs: Option<u32>,
 }
 
@@ -89,22 +88,22 @@ pub enum Gateway {
     /// The interface has no default route.
     #[default]
     None,
-    /// There is one, and its link-layer address is not known.
+    /// A gateway exists, but its link-layer address is unknown.
     Unknown,
     /// The gateway has this link-layer address.
     At(LinkAddress),
 }
 
-/// Why a network is not trusted, or still is.
+/// An error changing a network's trust.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum TrustError {
     /// No such interface is up, or it is loopback.
     #[error("`{interface}` is not connected to a network: {}", others(there))]
     NoNetwork {
-        /// What was looked for.
+        /// The requested interface.
         interface: String,
-        /// Those that are on one.
+        /// The interfaces that are on a network.
         there: Vec<String>,
     },
     /// The gateway's link-layer address is not known.
@@ -131,8 +130,7 @@ fn others(there: &[String]) -> String {
     }
 }
 
-/// The networks that this machine is on and the interfaces that may be used there. All
-/// clones are one.
+/// The host's networks and usable interfaces. Clones share their state.
 #[derive(Debug, Clone)]
 pub struct Networks(Arc<Shared>);
 
@@ -141,22 +139,22 @@ struct Shared {
     state: Mutex<State>,
     usable: watch::Sender<Usable>,
     networks: watch::Sender<Vec<Network>>,
-    /// How often the machine has moved.
+    /// The number of times the host has moved to different networks.
     moved: watch::Sender<u64>,
 }
 
-/// What was seen last, and what the user wants.
+/// The last observed state and the user's trust settings.
 #[derive(Debug, Default)]
 struct State {
     safety: bool,
     chosen: Vec<Interface>,
-    /// By the number of the interface; `None` where the system did not tell.
+    /// Keyed by interface index. `None` if the OS query failed.
     attached: Option<BTreeMap<u32, Attached>>,
     marked: BTreeSet<TrustedNetwork>,
-    /// Networks without a gateway.
+    /// Temporarily trusted networks, which have no gateway.
     for_now: Vec<ForNow>,
     moves: Moves,
-    /// Lists of usable interfaces that somebody may still have, the last one at the end.
+    /// Published lists of usable interfaces that may still be held, newest last.
     lists: Vec<watch::Sender<()>>,
 }
 
@@ -173,35 +171,35 @@ impl Networks {
     pub fn new(safety: bool, trusted: &[TrustedNetwork]) -> Self {
         let marked = trusted.iter().cloned().collect();
         let state = State { safety, marked, ..State::default() };
-        let usable = watch::channel(state.usable()).0; // Empty: nobody opens anything by it.
+        let usable = watch::channel(state.usable()).0; // Empty, so it opens no sockets.
         let networks = watch::channel(Vec::new()).0;
         let moved = watch::channel(0).0;
         Self(Arc::new(Shared { state: Mutex::new(state), usable, networks, moved }))
     }
 
-    /// The interfaces that may be used, now and after each change.
+    /// Subscribes to the usable interfaces.
     pub fn usable(&self) -> watch::Receiver<Usable> {
         self.0.usable.subscribe()
     }
 
-    /// The networks that this machine is on, now and after each change.
+    /// Subscribes to the list of networks.
     pub fn list(&self) -> watch::Receiver<Vec<Network>> {
         self.0.networks.subscribe()
     }
 
-    /// Changes when none of the networks is there any more that this machine was on. Who follows
-    /// this too is told of it before the interfaces of the next ones can be used.
+    /// Subscribes to network moves, in which the host has left all its previous networks.
+    /// Subscribers are notified before the new interfaces become usable.
     pub fn moves(&self) -> watch::Receiver<u64> {
         self.0.moved.subscribe()
     }
 
-    /// Trusts the network that an interface is on now, or trusts it no more. It holds when
-    /// this returns.
+    /// Trusts or distrusts an interface's current network. Takes effect before returning.
     ///
-    /// Returns what is to be kept in the settings, or taken out of them; `None` for a network
-    /// without a gateway, which is trusted for as long as its interface stays up.
+    /// Returns the entry to add to or remove from the settings. Returns `None` for a network
+    /// without a gateway, which stays trusted only while its interface is up.
     ///
     /// # Errors
+    ///
     /// See [`TrustError`].
     pub fn trust(
         &self,
@@ -211,12 +209,12 @@ impl Networks {
         self.change(|state| state.trust(interface, trusted))
     }
 
-    /// Whether Safety's rules hold from now on.
+    /// Enables or disables Safety's rules.
     pub(crate) fn be_safe(&self, safety: bool) {
         self.change(|state| state.safety = safety);
     }
 
-    /// Takes what the system says now.
+    /// Applies the result of an OS scan.
     pub fn see(&self, chosen: Option<Vec<Interface>>, attached: Option<BTreeMap<u32, Attached>>) {
         self.change(|state| {
             state.see(chosen, attached);
@@ -230,7 +228,7 @@ impl Networks {
     fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
         let mut state = self.0.state.lock().unwrap_or_else(PoisonError::into_inner);
         let changed = change(&mut state);
-        // Under the lock: what is told last is what holds.
+        // Publish under the lock, so that the last published value is the current one.
         let mut usable = state.usable();
         self.0.usable.send_if_modified(|old| {
             if *old == usable {
@@ -289,7 +287,7 @@ impl State {
         others.into_iter().map(network).collect()
     }
 
-    /// Where the machine is, by all interfaces that may be used but loopback.
+    /// Returns the attachment of every chosen interface except loopback.
     fn places(&self) -> BTreeMap<u32, Place> {
         let mut places = BTreeMap::<u32, Place>::new();
         for found in self.chosen.iter().filter(|found| found.kind != InterfaceKind::Loopback) {

@@ -3,7 +3,7 @@ use tortalk_testkit::namespace;
 
 use super::*;
 
-/// Groups that no other test, no other run of the tests and no node uses.
+/// Returns groups that no other test, test run or node uses.
 pub(crate) fn groups(port: u16) -> Groups {
     let [_, high, middle, low] = std::process::id().to_be_bytes();
     Groups { v4: [239, 192 | (high & 0x3f), middle, low].into(), port, ..Groups::PROTOCOL }
@@ -48,14 +48,14 @@ async fn a_node_that_hides_sends_nothing_until_it_shows_itself_again() {
     }
 }
 
-/// The interfaces on which somebody on this machine listens to the group of mDNS.
+/// Returns the interfaces on which this host has joined the mDNS group.
 #[cfg(target_os = "linux")]
 fn on_mdns() -> Vec<String> {
     let known = std::fs::read_to_string("/proc/net/igmp").expect("the system says it");
     let (mut interface, mut found) = (String::new(), Vec::new());
     for line in known.lines().skip(1) {
         match line.split_whitespace().collect::<Vec<_>>()[..] {
-            // 224.0.0.251, as its bytes lie in memory.
+            // 224.0.0.251 in memory byte order.
             ["FB0000E0", ..] => found.push(interface.clone()),
             [_, name, ":", ..] => name.clone_into(&mut interface),
             _ => {}
@@ -89,7 +89,7 @@ async fn mdns_is_used_on_chosen_networks_alone() {
             assert!(started.elapsed().as_secs() < 20, "{:?} in place of {used}", on_mdns());
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
-        // One that is used as well would have come with it.
+        // Any other interface in use would have joined by now.
         tokio::time::sleep(Duration::from_millis(300)).await;
         assert_eq!(on_mdns(), [used]);
     }
@@ -102,6 +102,6 @@ async fn beacons_can_be_switched_off() {
     let mut discovery = Discovery::start(options, sender);
     discovery.show();
     drop(discovery);
-    // Without a driver nobody holds the channel.
+    // Without a driver the channel has no sender.
     assert_eq!(next(&mut events).await, None);
 }

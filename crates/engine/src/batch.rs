@@ -12,23 +12,23 @@ use crate::requests::PostCommit;
 use crate::restore::Copied;
 use crate::{Driver, Engine, EngineInput, LinkedTo};
 
-/// Inputs that one commit is shared by.
+/// Maximum inputs per commit.
 const BATCH_INPUTS_MAX: usize = 1024;
-/// Bytes from links that one commit is shared by.
+/// Maximum bytes from links per commit.
 const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
-/// Requests in one batch that are carried out behind its commit: most write a file.
+/// Maximum requests per batch that are deferred until after the commit. Most write a file.
 const BATCH_DEFERRED_MAX: usize = 8;
 
 /// What is done in one transaction.
 pub(crate) struct Batch<D: Driver> {
     /// A transaction is open.
     pub(crate) open: bool,
-    /// The machine is up to the moment.
+    /// The state machine has been brought up to date.
     pub(crate) awake: bool,
     pub(crate) ready: Ready,
-    /// Requests whose answer the machine gives.
+    /// Requests that the state machine answers.
     pub(crate) commands: Commands<D>,
-    /// Requests that are carried out once all else is committed, in their order.
+    /// Requests that are executed in order after the commit.
     pub(crate) deferred: Vec<(Request, D::Responder)>,
     pub(crate) refused: Vec<(RequestError, D::Responder)>,
 }
@@ -60,7 +60,7 @@ impl<D: Driver> Engine<D> {
         self.batch(None)
     }
 
-    /// Deals with an input and everything else that is there, in one commit.
+    /// Processes an input and all other queued inputs in one commit.
     pub(crate) fn batch(
         &mut self,
         first: Option<EngineInput<D::Responder>>,
@@ -103,8 +103,8 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// Brings the machine up to the moment: at the start, after a failure, and
-    /// when one of its deadlines has come.
+    /// Brings the state machine up to date: at startup, after a failure, and when a deadline has
+    /// passed.
     pub(crate) fn wake(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if core::mem::replace(&mut batch.awake, true) {
             return Ok(());
@@ -119,7 +119,7 @@ impl<D: Driver> Engine<D> {
         if fresh {
             self.step(batch, Input::Started)?;
             if self.addresses_up {
-                // Since before this machine was there to be told.
+                // Replay: the address came up before this state machine was built.
                 self.step(batch, Input::AddressUp)?;
             }
             self.tell_of_tor(batch)?;
@@ -140,12 +140,12 @@ impl<D: Driver> Engine<D> {
         input: EngineInput<D::Responder>,
     ) -> Result<(), StoreError> {
         match input {
-            // While nothing can be stored, requests alone are worth a try.
+            // While the store is failing, only requests trigger an attempt.
             EngineInput::Request(asker, request, responder) => {
                 self.request(batch, asker, *request, responder)
             }
-            // One that began before this node was called otherwise: both ends would judge by
-            // other ids which of two links to keep.
+            // Reject a link that began under the previous instance id, because the two ends would
+            // use different ids to decide which duplicate link to keep.
             EngineInput::LinkUp { link, own, .. }
                 if self.is_broken() || own != self.core.config.instance_id =>
             {
@@ -169,7 +169,7 @@ impl<D: Driver> Engine<D> {
             }
             EngineInput::Frames { link, frames, .. } => {
                 for frame in frames {
-                    // A link that the machine was not built with is closing.
+                    // A link from before the state machine was rebuilt is closing.
                     if self.core.links.contains_key(&link) {
                         self.step(batch, Input::Frame { link, frame })?;
                     }
@@ -189,7 +189,7 @@ impl<D: Driver> Engine<D> {
         }
     }
 
-    /// One input, with its writes applied before the next.
+    /// Handles one input and applies its writes before the next.
     pub(crate) fn step(&mut self, batch: &mut Batch<D>, input: Input) -> Result<(), StoreError> {
         let ready = self.core.mesh.handle(input, self.driver.now(), &self.core.store)?;
         self.absorb(batch, ready)
@@ -227,7 +227,7 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// Whether nothing is tried unasked, because the store has just failed.
+    /// Returns true during the backoff after a store failure, when only requests are attempted.
     pub(crate) fn is_broken(&self) -> bool {
         self.core.state.is_broken(self.driver.now().mono)
     }

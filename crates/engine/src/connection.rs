@@ -12,7 +12,7 @@ use tortalk_wire::{Bye, ByeReason, Frame};
 
 /// The usual stall timeout: the time for which a peer may accept none of the pending output.
 pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
-/// Waiting for a peer that does not read: more is not kept.
+/// Maximum output buffered for a peer that does not read.
 const OUTPUT_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// The reason for which a connection has to be closed.

@@ -1,11 +1,11 @@
-//! The contacts as the store has them, kept because everything shown names them.
+//! In-memory cache of the contacts, because nearly every event and response needs their names.
 
 use std::collections::BTreeMap;
 
 use tortalk_mesh::Contact;
 use tortalk_model::IdentityKey;
 
-/// Contacts, found by who they are and by what they are called.
+/// Contacts, indexed by identity and by name.
 #[derive(Default)]
 pub(crate) struct Contacts {
     /// In the order in which they were added.
@@ -30,7 +30,7 @@ impl Contacts {
         self.all.get(*self.places.get(identity)?)
     }
 
-    /// Those who are called so, in the form in which names are compared.
+    /// Returns the contacts with this normalised name.
     pub(crate) fn called(&self, alike: &str) -> &[IdentityKey] {
         self.called.get(alike).map_or(&[], Vec::as_slice)
     }

@@ -20,7 +20,7 @@ pub struct Core {
     pub(crate) config: MeshConfig,
     /// Every link between its `LinkUp` and its `LinkDown`.
     pub(crate) links: BTreeMap<LinkId, LinkedTo>,
-    /// `None` until they are read.
+    /// Loaded lazily.
     pub(crate) contacts: Option<Contacts>,
     pub(crate) state: State,
 }
@@ -83,7 +83,7 @@ impl Core {
         if self.state.is_stale() { Vec::new() } else { self.mesh.clocks(now) }
     }
 
-    /// What the user calls somebody; the start of the identity for a stranger.
+    /// Returns a contact's local name, or a prefix of the identity for a stranger.
     pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
         let name = self.contact(identity)?.map(|contact| contact.name.clone());
         Ok(name.unwrap_or_else(|| stranger(identity)))
@@ -94,7 +94,7 @@ impl Core {
         Ok(self.contact(identity)?.map(|contact| contact.name.clone()))
     }
 
-    /// Who is linked; nobody while the machine is not to be relied on.
+    /// Returns the linked peers, or none while the state machine is stale.
     pub(crate) fn nearby(&self) -> Vec<Nearby> {
         if self.state.is_stale() { Vec::new() } else { self.mesh.nearby() }
     }

@@ -1,4 +1,4 @@
-//! What leaves the engine, once it is durable.
+//! Releases the engine's output after the commit.
 
 use tortalk_api::event::{EventLine, NodeEvent};
 use tortalk_mesh::{Answer, Event, LinkAction, LinkId, Ready};
@@ -10,7 +10,7 @@ use crate::failure::is_beyond_use;
 use crate::{Batch, Driver, Engine, Responder as _};
 
 impl<D: Driver> Engine<D> {
-    /// Lets out everything that is durable now.
+    /// Dispatches the output of a committed batch.
     pub(crate) fn dispatch(&mut self, mut batch: Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
             self.has_settled_in();
@@ -32,8 +32,8 @@ impl<D: Driver> Engine<D> {
         self.beyond_use.take().map_or(Ok(()), Err)
     }
 
-    /// Something that belongs to what is committed cannot be read. That is no reason to
-    /// take anything back; what is damaged ends the node when all else is said.
+    /// Handles a failure to read committed data. Nothing is rolled back. Corruption stops the node
+    /// after the remaining output is dispatched.
     pub(crate) fn cannot_read(&mut self, error: StoreError) {
         tracing::error!("cannot read back committed data: {error}");
         if is_beyond_use(&error) {
@@ -58,7 +58,7 @@ impl<D: Driver> Engine<D> {
         }
         let mut missed = 0;
         for event in ready.events {
-            // Whoever has the old key has all that its owner knew.
+            // The holder of the old key has every secret that we shared with its owner.
             if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
                 self.key_looks.known_to_others();
             }
@@ -71,7 +71,7 @@ impl<D: Driver> Engine<D> {
                 }
             }
         }
-        // Whoever listens asks again for what they show.
+        // This prompts subscribers to reload their state.
         if missed > 0 {
             self.tell(NodeEvent::Missed { count: missed });
         }
@@ -89,8 +89,7 @@ impl<D: Driver> Engine<D> {
         }
     }
 
-    /// Closes every link and lets go of every relay, for a machine that will know
-    /// of none.
+    /// Closes all links and relay connections before the state machine is rebuilt.
     pub(crate) fn lose_links(&mut self, reason: ByeReason) {
         for person in self.core.nearby() {
             let contact = person.contact.then_some(person.name);
@@ -104,7 +103,7 @@ impl<D: Driver> Engine<D> {
         self.core.state.lose_machine();
     }
 
-    /// Closes every link and forgets it: what still comes from one is ignored.
+    /// Closes and forgets all links. Further input from them is ignored.
     pub(crate) fn close_links(&mut self, reason: ByeReason) {
         let links = core::mem::take(&mut self.core.links).into_keys();
         self.driver.apply_links(links.map(|link| LinkAction::Close(link, reason)).collect());

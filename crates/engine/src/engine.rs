@@ -28,14 +28,14 @@ pub struct Engine<D: Driver> {
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) last_request: u64,
     pub(crate) questions: Questions<D::Responder>,
-    /// What was found while nothing could be taken back any more.
+    /// A fatal store error detected after the commit, when rollback was no longer possible.
     pub(crate) beyond_use: Option<StoreError>,
-    /// Discovery has said that an address is usable.
+    /// Discovery has reported a usable address.
     pub(crate) addresses_up: bool,
     pub(crate) over_tor: OverTor,
     pub(crate) key_looks: KeyLooks,
     pub(crate) copied: Copied,
-    /// Searches that wait for the texts of the history.
+    /// Searches waiting for the history texts to be loaded.
     pub(crate) searches: Vec<(Asker, Question<D::Responder>)>,
 }
 
@@ -102,7 +102,7 @@ impl<D: Driver> Engine<D> {
     /// If the store is damaged.
     pub fn maintain(&mut self) -> Result<(), StoreError> {
         if !self.searches.is_empty() {
-            // Somebody waits, however much else there is to do.
+            // A search is waiting, so make progress even under load.
             self.read_texts();
         }
         self.look_after_keys()?;

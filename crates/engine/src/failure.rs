@@ -1,4 +1,4 @@
-//! When the store fails.
+//! Handling of store failures.
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{ErrorKind, RequestError};
@@ -9,13 +9,14 @@ use tortalk_wire::ByeReason;
 use crate::{Batch, Driver, Engine, Responder as _};
 
 impl<D: Driver> Engine<D> {
-    /// Takes back everything of a batch that the store did not take.
+    /// Rolls back a batch that the store failed to commit.
     ///
     /// # Errors
-    /// Hands the fault on when there is no point in trying again.
+    ///
+    /// Returns the error if it is fatal.
     pub(crate) fn fail(&mut self, batch: Batch<D>, error: StoreError) -> Result<(), StoreError> {
-        // The connection may be in any state; what counts is that nothing of the
-        // batch stays.
+        // The connection may be in any state. All that matters is that nothing of the batch
+        // persists.
         if batch.open && self.core.store.rollback().is_err() {
             tracing::debug!("no transaction to roll back");
         }
@@ -29,8 +30,7 @@ impl<D: Driver> Engine<D> {
         for (error, responder) in batch.refused {
             responder.respond(Err(error));
         }
-        // Peers that get no answer hand over again, to a machine that knows no
-        // more than the store.
+        // Unacknowledged peers will resend, to a state machine rebuilt from the store.
         // req: GSP-02
         self.lose_links(ByeReason::Unspecified);
         self.core.contacts = None;
@@ -42,12 +42,12 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-/// What somebody is told whose request the store did not take.
+/// Builds the error for a request that could not be stored.
 pub(crate) fn store_failed(error: &StoreError) -> RequestError {
     RequestError::new(ErrorKind::StoreFailed, format!("nothing was saved: {error}"))
 }
 
-/// Whether no pause will mend it.
+/// Returns true if retrying cannot fix the error.
 pub(crate) const fn is_beyond_use(error: &StoreError) -> bool {
     matches!(error, StoreError::Damaged { .. } | StoreError::Fault(StoreFault::Damaged))
 }

@@ -1,8 +1,8 @@
-//! Ids as people and programs write them.
+//! Parses hexadecimal ids.
 
 use data_encoding::HEXLOWER_PERMISSIVE;
 
-/// `N` bytes from `2 · N` hexadecimal digits in any case.
+/// Decodes `N` bytes from `2 · N` hexadecimal digits, case-insensitively.
 pub(crate) fn decode<const N: usize>(digits: &str) -> Option<[u8; N]> {
     HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).ok()?.try_into().ok()
 }

@@ -1,4 +1,4 @@
-//! Answers from what is committed.
+//! Answers queries from committed state.
 
 use std::collections::BTreeMap;
 
@@ -18,15 +18,15 @@ use crate::render::relays_in_card;
 use crate::requests::{PlanError, message_id, visible};
 use crate::{Driver, Engine, Responder as _};
 
-/// Messages in a history that says nothing else, and in any.
+/// The default and the maximum page size of a history.
 const HISTORY_USUAL: usize = 50;
 const HISTORY_MAX: usize = 500;
 
-/// Of the last text with somebody, so much: a line of a list shows no more, and there
-/// may be thousands of them.
+/// Maximum characters in a chat preview. A list row shows no more, and there may be thousands of
+/// rows.
 const CHAT_CHARS_MAX: usize = 200;
 
-/// Why there is no answer.
+/// The reason a query failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum QueryError {
@@ -43,7 +43,7 @@ impl QueryError {
         Self::Refused(RequestError::new(ErrorKind::BadRequest, message))
     }
 
-    /// What the node cannot go on with.
+    /// Returns the store error if it is fatal to the node.
     fn fatal(&self) -> Option<StoreError> {
         match self {
             Self::Store(error) if is_beyond_use(error) => Some(error.clone()),
@@ -79,10 +79,11 @@ impl From<QueryError> for RequestError {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Answers a request that the machine has no part in.
+    /// Answers a request that does not involve the state machine.
     ///
     /// # Errors
-    /// When the store is found to be beyond use. Whoever asked is told that.
+    ///
+    /// If the store error is fatal. The client receives the error too.
     pub(crate) fn reply(
         &mut self,
         request: &Request,
@@ -199,7 +200,7 @@ impl<D: Driver> Engine<D> {
         }))
     }
 
-    /// The machine gets the new mailbox right after this.
+    /// The state machine receives the new mailbox immediately afterwards.
     // req: REQ-37
     fn renew_address(&mut self) -> Result<Response, QueryError> {
         self.driver.keys().renew_address(&mut *self.entropy).map_err(|error| {
@@ -275,7 +276,7 @@ impl<D: Driver> Engine<D> {
             None => self.core.store.history(with.as_ref(), rows, limit)?,
             Some(words) => self.core.store.search(words, with.as_ref(), rows, limit)?,
         };
-        // What there is no room for is at the end where the next page begins.
+        // Truncate at the end where the next page begins.
         let forward = rows.is_forward();
         let tells_places = with.is_some() && rows.after.is_some();
         if forward {

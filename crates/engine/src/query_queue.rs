@@ -1,5 +1,5 @@
-//! Questions: answered one by one from what is committed, in turn from those who ask, and
-//! between them everything else goes on. Whoever asks much waits for it alone.
+//! Queue of read-only queries. They run against committed state, round-robin across clients and
+//! interleaved with other work, so a busy client delays only itself.
 
 use std::collections::VecDeque;
 
@@ -8,8 +8,7 @@ use tortalk_store::StoreError;
 
 use crate::{Driver, Engine, Responder as _};
 
-/// Somebody whose questions are answered in their order: one connection, or one part of
-/// this program.
+/// A client whose queries are answered in order: one connection or one in-process component.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Asker(u64);
 
@@ -20,7 +19,7 @@ impl Asker {
     }
 }
 
-/// Questions that wait. Each asker bounds how many there are of its own.
+/// Pending queries per client. Each client bounds its own queue.
 pub(crate) struct Questions<R>(VecDeque<(Asker, VecDeque<Question<R>>)>);
 
 pub(crate) type Question<R> = (Request, R);
@@ -43,7 +42,7 @@ impl<R> Questions<R> {
         }
     }
 
-    /// The next one of whoever's turn it is.
+    /// Pops the next query, round-robin.
     fn take(&mut self) -> Option<(Asker, Question<R>)> {
         let (asker, mut theirs) = self.0.pop_front()?;
         let question = theirs.pop_front()?;
@@ -66,7 +65,7 @@ impl<D: Driver> Engine<D> {
     /// If the store is damaged. The client gets the error too.
     pub fn answer_next_query(&mut self) -> Result<(), StoreError> {
         while let Some((asker, (request, responder))) = self.questions.take() {
-            // Who has gone away wants no answer, and they may have asked much.
+            // Skip the queries of a disconnected client, which may have queued many.
             if responder.is_closed() {
                 continue;
             }
@@ -80,7 +79,7 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-/// Whether a request only asks. All others are carried out in their order.
+/// Returns true if a request is read-only. All others are executed in order.
 pub(crate) const fn is_question(request: &Request) -> bool {
     matches!(
         request,

@@ -11,7 +11,7 @@ use tortalk_store::StoreError;
 use crate::{Driver, Engine};
 
 impl<D: Driver> Engine<D> {
-    /// Where a relay of ours is, be it set or taken from an invite.
+    /// Returns the address of one of our relays, configured or adopted from an invite.
     pub(crate) fn own_relay_place(&self, relay: &RelayKey) -> Result<Option<String>, StoreError> {
         if let Some(url) = self.driver.relay_url(relay) {
             return Ok(Some(url));
@@ -21,7 +21,7 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-/// A relay that no settings name, as people read it.
+/// Formats the address of a relay that is not in the settings.
 pub fn where_is(relay: &RelayAddress) -> String {
     match relay.host() {
         RelayHost::Name(name) if name.contains(':') => format!("[{name}]:{}", relay.port()),

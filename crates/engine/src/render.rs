@@ -1,4 +1,4 @@
-//! What the machine and the store say, as lines for people and programs.
+//! Converts state machine and store data to control protocol types.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,7 @@ use crate::relays::{relay_state, where_is};
 use crate::{Driver, Engine};
 
 impl<D: Driver> Engine<D> {
-    /// The line for an event of the machine, or `None` for one without a line.
+    /// Converts a state machine event. Returns `None` if clients do not see it.
     pub(crate) fn render_event(&mut self, event: Event) -> Result<Option<NodeEvent>, StoreError> {
         Ok(Some(match event {
             Event::Received(message) => {
@@ -29,7 +29,7 @@ impl<D: Driver> Engine<D> {
                 let row = self.core.store.row_of(&message.message_id)?;
                 NodeEvent::Received { message: Box::new(incoming_line(&message, row, name)) }
             }
-            // What nobody sees has no state that anybody follows.
+            // Clients do not track the state of hidden messages.
             Event::StateChanged { message_id, .. } if !self.core.store.is_shown(&message_id)? => {
                 return Ok(None);
             }
@@ -130,7 +130,7 @@ impl<D: Driver> Engine<D> {
         Ok(self.core.contact(identity)?.map(|contact| line_of(contact, &around)))
     }
 
-    /// A contact as far as they are known, whatever else cannot be read.
+    /// Renders a contact on a best-effort basis, even if related data cannot be read.
     pub(crate) fn known_line(&mut self, identity: &IdentityKey) -> Option<ContactLine> {
         let around = self.around_contacts(Some(identity)).unwrap_or_else(|error| {
             self.cannot_read(error);
@@ -152,7 +152,7 @@ impl<D: Driver> Engine<D> {
         Ok(contacts.map(|contact| line_of(contact, &around)).collect())
     }
 
-    /// Around one contact, or around all.
+    /// Loads the context for one contact, or for all.
     fn around_contacts(&self, one: Option<&IdentityKey>) -> Result<AroundContacts, StoreError> {
         let unread = match one {
             Some(one) => BTreeMap::from([(*one, self.core.store.unread_from(one)?)]),
@@ -169,7 +169,7 @@ impl<D: Driver> Engine<D> {
         }
     }
 
-    /// What the state of a message rests on, and the names of those who said so.
+    /// Renders a message's delivery evidence, with the names of its sources.
     pub(crate) fn evidence_lines(
         &mut self,
         entry: &HistoryEntry,
@@ -187,7 +187,7 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-/// One piece of evidence as a line, but for the name of whoever said so.
+/// Renders one piece of evidence, without the name of its source.
 fn evidence_line(evidence: &Evidence, recipient: &IdentityKey) -> EvidenceLine {
     let line = |kind: &str, at: &UnixMillis, peer: Option<String>| EvidenceLine {
         kind: kind.to_owned(),
@@ -210,14 +210,14 @@ fn evidence_line(evidence: &Evidence, recipient: &IdentityKey) -> EvidenceLine {
     }
 }
 
-/// What is shown beside contacts and is no part of them.
+/// Data that is shown with contacts but not stored in them.
 struct AroundContacts {
     unread: BTreeMap<IdentityKey, u64>,
     linked: BTreeSet<IdentityKey>,
     now: UnixMillis,
 }
 
-/// What somebody is called who has no name here: the start of the identity.
+/// Returns the display name of a stranger: a prefix of the identity.
 pub fn stranger(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
@@ -227,7 +227,7 @@ pub(crate) fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
     card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
 }
 
-/// Whether it is nobody to be shown: whoever it was is a contact under another identity.
+/// Returns true if this identity is hidden because the contact has moved to a successor.
 fn is_another_now(contact: &Contact) -> bool {
     let moved = matches!(contact.recovery.ended, Some(Ended::Moved(_)));
     moved && contact.standing == Standing::Unwanted
@@ -320,7 +320,7 @@ const fn is_request(body: &Body) -> bool {
     matches!(body, Body::ContactRequest { .. })
 }
 
-/// What a person reads, if this version can show it.
+/// Returns the body's text, if this version can display it.
 fn shown(body: &Body) -> Option<String> {
     match body {
         Body::Text(text) | Body::ContactRequest { text, .. } => Some(text.clone()),

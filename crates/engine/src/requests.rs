@@ -1,4 +1,4 @@
-//! Requests that change something become commands of the machine.
+//! Translates mutating requests into state machine commands.
 
 use std::sync::Arc;
 
@@ -17,23 +17,23 @@ use crate::render::api_state;
 use crate::resolve::{self, WhoError};
 use crate::{Batch, Driver, Engine, hex};
 
-/// What is left to do when a command has succeeded and is durable.
+/// The action to run after a command has succeeded and is committed.
 #[derive(Debug)]
 pub(crate) enum PostCommit<C> {
     Answer,
-    /// The own name is another one from now on.
+    /// Apply the user's new name.
     Named(String),
-    /// Others may see this node from now on.
+    /// Apply the new visibility.
     Visible(Visibility),
-    /// This is still to be written into the settings; what they say then.
+    /// Write this change to the settings file. Includes the resulting settings.
     Changed(C),
 }
 
-/// A command, and what belongs to it.
+/// A command and its follow-up actions.
 struct Planned<C> {
     command: Command,
     then: PostCommit<C>,
-    /// The machine is to have the profile's new secrets directly after it.
+    /// True if the state machine needs the profile's new secrets directly after the command.
     rekeyed: bool,
 }
 
@@ -43,7 +43,7 @@ impl<C> From<(Command, PostCommit<C>)> for Planned<C> {
     }
 }
 
-/// Why a request does not become a command.
+/// The reason a request could not be translated into a command.
 pub(crate) enum PlanError {
     Refused(RequestError),
     Store(StoreError),
@@ -69,7 +69,7 @@ impl From<WhoError> for PlanError {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Takes a request into the batch.
+    /// Adds a request to the batch.
     pub(crate) fn request(
         &mut self,
         batch: &mut Batch<D>,
@@ -86,7 +86,7 @@ impl<D: Driver> Engine<D> {
             Ok(Some(Planned { command, then, rekeyed })) => {
                 self.last_request += 1;
                 let id = RequestId(self.last_request);
-                // Its answer is in the batch before anything can fail.
+                // Register the responder before anything can fail.
                 batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
                 self.step(batch, Input::Command(id, command))?;
@@ -104,7 +104,7 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// The command that a request is, or `None` where the machine has no part in it.
+    /// Returns the command for a request, or `None` if the state machine is not involved.
     fn plan(&mut self, request: &Request) -> Result<Option<Planned<D::SettingsChange>>, PlanError> {
         let command = match request {
             Request::Add { address, name, text } => Command::AddContact {
@@ -166,8 +166,8 @@ impl<D: Driver> Engine<D> {
         Ok(Some((command, PostCommit::Answer).into()))
     }
 
-    /// Removing or blocking somebody who knows the secrets for contacts begins with new ones,
-    /// on the disk. If the rest fails they are new for nothing.
+    /// Plans removing or blocking a contact. The contact secrets they know are first rotated on
+    /// disk. If the command then fails, the rotation was merely unnecessary.
     // req: REQ-26
     fn plan_parting(
         &mut self,
@@ -176,8 +176,8 @@ impl<D: Driver> Engine<D> {
         parted: &str,
     ) -> Result<Planned<D::SettingsChange>, PlanError> {
         let standing = self.core.contact(&identity)?.map(|contact| contact.standing);
-        // Who never was a contact knows nothing, nobody even less, and who was blocked knows
-        // what is out of use.
+        // Only an accepted contact knows the current secrets. A stranger never had them, and a
+        // blocked contact has outdated ones.
         if standing != Some(Standing::Accepted) {
             return Ok((command, PostCommit::Answer).into());
         }
@@ -190,7 +190,7 @@ impl<D: Driver> Engine<D> {
         Ok(Planned { command, then: PostCommit::Answer, rekeyed: true })
     }
 
-    /// Whom a text means.
+    /// Resolves a name, address or identity prefix to an identity.
     pub(crate) fn who(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
         Ok(self.whom(who)??)
     }
@@ -202,8 +202,8 @@ impl<D: Driver> Engine<D> {
         Ok(resolve::resolve(who, self.core.contacts()?, &others))
     }
 
-    /// What came of a command, as its answer. The command is committed: nothing that
-    /// cannot be read now may make it look as if it were not.
+    /// Converts a command's outcome to a response. The command is already committed, so a read
+    /// error must not make it appear to have failed.
     pub(crate) fn conclude(
         &mut self,
         then: PostCommit<D::SettingsChange>,
@@ -238,8 +238,7 @@ impl<D: Driver> Engine<D> {
         })
     }
 
-    /// A contact as they stand now, and the name that was wanted for them if somebody else
-    /// has it.
+    /// Builds a response with the contact's current state, and the requested name if it was taken.
     fn contact_answer(&mut self, identity: &IdentityKey, wanted_name: Option<String>) -> Response {
         match self.known_line(identity) {
             Some(contact) => Response::Contact { contact: ContactLine { wanted_name, ..contact } },
@@ -248,7 +247,7 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-/// The id of a message as it is written.
+/// Parses a hexadecimal message id.
 pub(crate) fn message_id(digits: &str) -> Result<MessageId, PlanError> {
     let no_such = || {
         let message = "no such message: an id is 64 hexadecimal digits, as shown by `history`";
@@ -281,7 +280,7 @@ pub(crate) const fn visible(value: Visibility) -> Visible {
     }
 }
 
-/// The machine's reason, and what to do about it where that is not in it.
+/// Converts a command error, appending a remedy if its message lacks one.
 fn command_error(error: &CommandError) -> RequestError {
     let (kind, what_to_do) = match error {
         CommandError::NotAContact => (ErrorKind::NotAContact, ""),

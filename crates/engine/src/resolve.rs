@@ -1,4 +1,4 @@
-//! Whom a person means.
+//! Resolves user input to an identity.
 
 use tortalk_keys::identity_from_bytes;
 use tortalk_keys::invite::{Invite, InviteError};
@@ -6,12 +6,12 @@ use tortalk_model::IdentityKey;
 
 use crate::contacts::Contacts;
 
-/// Fewer digits than this are not taken for an identity.
+/// The minimum length of an identity prefix.
 const DIGITS_MIN: usize = 8;
-/// Candidates that an error names.
+/// Maximum candidates listed in an error.
 const NAMED_MAX: usize = 4;
 
-/// Why it is not clear who is meant.
+/// An error resolving an identity.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum WhoError {
     #[error(
@@ -36,7 +36,7 @@ pub(crate) enum WhoError {
 }
 
 impl WhoError {
-    /// The same where an address was asked for: no name is one.
+    /// Adapts the error for input that had to be an address, not a name.
     pub(crate) fn of_address(self) -> Self {
         match self {
             Self::Unknown(_) => Self::Address(InviteError::NotAnAddress),
@@ -62,7 +62,7 @@ pub(crate) fn resolve(
         Ok(invite) => return Ok(invite.identity()),
         Err(InviteError::NotAnAddress) => None,
         Err(error) if is_address(who) => return Err(error.into()),
-        // A name may have `mesh:` in it.
+        // A name may contain `mesh:`.
         Err(error) => Some(error),
     };
     let wanted = tortalk_textnorm::name(who);
@@ -89,14 +89,14 @@ pub(crate) fn resolve(
     }
 }
 
-/// The bytes of the invite that is in a text, if it is a full one.
+/// Returns the bytes of the invite in `text`, if it is a full invite.
 pub(crate) fn full_invite(text: &str) -> Option<Vec<u8>> {
     let invite = Invite::find(text).ok()?;
     matches!(invite, Invite::Full { .. }).then(|| invite.to_bytes())
 }
 
-/// Whether a text is meant as an address rather than as a name. White space counts
-/// nowhere in an address (spec IDN-14): mailers break lines where they like.
+/// Returns true if `text` is meant as an address rather than a name. Whitespace is ignored (spec
+/// IDN-14), because mail clients wrap lines anywhere.
 fn is_address(text: &str) -> bool {
     let letters = text.chars().filter(|c| !c.is_whitespace());
     letters.take(5).map(|c| c.to_ascii_lowercase()).eq("mesh:".chars())
@@ -113,7 +113,7 @@ fn whole_identity(digits: &str) -> Option<IdentityKey> {
 
 fn unknown(who: &str) -> WhoError {
     let digits = who.bytes().all(|byte| byte.is_ascii_hexdigit());
-    // Short words of these letters are names before they are digits.
+    // Treat a short word of only the letters a to f as a name.
     let number = digits && who.bytes().any(|byte| byte.is_ascii_digit());
     match who.len() {
         DIGITS_MIN.. if digits => WhoError::UnknownDigits(who.to_owned()),
@@ -198,7 +198,7 @@ mod tests {
         for who in ["bo", "", "007", "carol", "decade"] {
             assert!(matches!(find(who, &contacts), Err(WhoError::Unknown(_))), "{who}");
         }
-        // What is wrong with digits is another thing than with a name.
+        // Identity prefixes get different errors than names.
         assert_eq!(find("0102030", &contacts), Err(WhoError::FewDigits("0102030".into())));
         assert_eq!(find("ffffffff", &contacts), Err(WhoError::UnknownDigits("ffffffff".into())));
         for address in ["mesh:a", "MESH:a", " me sh:a", "mesh\n:a", "m\u{2003}esh: a"] {
@@ -233,7 +233,7 @@ mod tests {
     fn a_name_that_poses_as_digits_of_another_is_not_followed() {
         let contacts = [contact("Bob", [0xaa, 2, 3, 4]), contact("aa020304", [9, 9, 9, 9])];
         assert!(matches!(find("aa020304", &contacts), Err(WhoError::Ambiguous { .. })));
-        // All digits are the person, even where somebody is called so.
+        // A full identity takes precedence over a contact with that name.
         let whole = contacts[0].identity.to_string();
         let contacts = [contacts[0].clone(), contact(&whole, [9, 9, 9, 9])];
         assert_eq!(find(&whole, &contacts), Ok(contacts[0].identity));

@@ -1,5 +1,4 @@
-//! A profile that is a copy of one that was at work: put back from a backup, or brought
-//! here from another machine.
+//! Handles a profile that was restored from a backup or copied from another host.
 
 use std::sync::Arc;
 
@@ -9,7 +8,7 @@ use tortalk_store::{Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
 
-/// How another copy has shown itself, for whoever listens.
+/// Converts the evidence of another copy to its control protocol type.
 pub(crate) const fn shown(how: tortalk_mesh::Elsewhere) -> Elsewhere {
     match how {
         tortalk_mesh::Elsewhere::Link => Elsewhere::Link,
@@ -18,22 +17,22 @@ pub(crate) const fn shown(how: tortalk_mesh::Elsewhere) -> Elsewhere {
     }
 }
 
-/// How far the engine is with what there is to do because the profile is a copy.
+/// Progress of the recovery after a profile was restored or copied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Copied {
-    /// Nothing says that it is one.
+    /// There is no sign that the profile is a copy.
     No,
-    /// It is, and its store has the id of the other one still.
+    /// The profile is a copy, and its store still has the original's id.
     Found,
-    /// The store has an id of its own; the machine does not know of it.
+    /// The store has a new id, but the state machine has not been told.
     Renewed,
-    /// All is done. Once in a run is enough: whoever says so again may be a liar, or
-    /// another copy that does the same.
+    /// Recovery is complete. It runs at most once per run, because a repeated claim may come from a
+    /// malicious peer or from another copy doing the same.
     Done,
 }
 
 impl Copied {
-    /// Looks whether the profile lies where it did.
+    /// Checks if the profile's location has changed.
     pub(crate) fn look(store: &Store, location: Option<Vec<u8>>) -> Result<Self, StoreError> {
         Ok(match (store.place()?, location) {
             (Some(known), Some(place)) if known != place => Self::Found,
@@ -43,7 +42,7 @@ impl Copied {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Gives the store of a copy an id of its own, in a transaction before all others.
+    /// Gives a copied store a new id, in its own transaction before any other.
     pub(crate) fn renew_store(&mut self, batch: &Batch<D>) -> Result<(), StoreError> {
         if self.copied == Copied::Found && !batch.open {
             tracing::info!(
@@ -56,8 +55,8 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// Has the machine do what a copy does, and notes where the profile lies, in one
-    /// transaction: a start after a crash does both again, and a later one neither.
+    /// Runs the state machine's recovery and records the profile's location in one transaction, so
+    /// that a restart repeats either both or neither.
     pub(crate) fn settle_in(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if self.copied == Copied::Renewed {
             self.step(batch, Input::Copied(Arc::clone(&self.core.keyring)))?;
@@ -75,15 +74,15 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    /// What the machine was told of the copy is durable.
+    /// Marks the recovery as committed.
     pub(crate) fn has_settled_in(&mut self) {
         if self.copied == Copied::Renewed {
             self.copied = Copied::Done;
         }
     }
 
-    /// Others may know more of this profile than it does itself: then it is an older
-    /// copy, however it came here.
+    /// Starts recovery if peers have newer state for this profile, which proves that it is an
+    /// outdated copy.
     pub(crate) fn look_after_copies(&mut self) -> Result<(), StoreError> {
         if self.copied != Copied::No || !self.core.mesh.is_older_copy() || self.is_broken() {
             return Ok(());

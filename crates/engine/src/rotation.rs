@@ -1,4 +1,4 @@
-//! Keys that change while a node runs.
+//! Key rotation and expiry while a node runs.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,26 +12,26 @@ use tortalk_store::StoreError;
 
 use crate::{Driver, Engine, EngineInput};
 
-/// How often the clock is looked at. A key is due each week, but what is erased
-/// depends on what the clock said all the time.
+/// The check interval. Rotation is weekly, but erasure depends on observing the clock continuously.
 const LOOK_EVERY: Duration = Duration::from_secs(60);
-/// A disk that takes no keys is not complained about more often.
+/// The minimum interval between logged key file errors.
 const COMPLAIN_EVERY: Duration = Duration::from_secs(3600);
-/// Each mailbox for contacts is emptied for 44 days after the next one was made.
+/// The minimum interval between forced renewals, because each old contact mailbox is still polled
+/// for 44 days after its successor is created.
 const RENEW_AGAIN_AFTER: Duration = Duration::from_secs(24 * 3600);
 
-/// When the keys are looked at again.
+/// The schedule for key maintenance.
 pub(crate) struct KeyLooks {
     pub(crate) next: MonoMillis,
-    /// Somebody who is no contact knows the secrets for contacts.
+    /// True if a non-contact knows the contact secrets.
     known_to_others: bool,
     renew_from: MonoMillis,
     quiet_until: MonoMillis,
-    /// The profile has keys that the machine does not know of.
+    /// True if the profile has keys that the state machine lacks.
     has_new: bool,
 }
 
-/// Whether there are other keys now.
+/// Indicates if maintenance changed the keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Keys {
     Same,
@@ -39,7 +39,7 @@ enum Keys {
 }
 
 impl KeyLooks {
-    /// Looks for the first time, before there is a machine.
+    /// Runs the first check, before the state machine exists.
     pub(crate) fn begin(profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Self {
         let mut looks = Self {
             next: now.mono,
@@ -52,21 +52,21 @@ impl KeyLooks {
         looks
     }
 
-    /// The profile has other keys: the machine is to know them as soon as that may be.
+    /// Schedules an immediate check to pass the profile's new keys to the state machine.
     pub(crate) const fn renewed(&mut self) {
         (self.next, self.has_new) = (MonoMillis(0), true);
     }
 
-    /// Somebody who is no contact knows the secrets for contacts: there are to be other ones.
+    /// Schedules a renewal of the contact secrets, because a non-contact knows them.
     pub(crate) const fn known_to_others(&mut self) {
         (self.next, self.known_to_others) = (MonoMillis(0), true);
     }
 
-    /// Makes a new sealing key where one is due, and erases what is. Where the
-    /// disk does not do it, everything goes on as it was.
+    /// Rotates the sealing key and erases expired keys when due. After a disk error the existing
+    /// keys stay in use.
     fn look(&mut self, profile: &mut KeySet, now: Now, entropy: &mut dyn Entropy) -> Keys {
         self.next = now.mono + LOOK_EVERY;
-        // A new key first: there is one when the last is erased.
+        // Rotate first, so that a key remains when the last old one is erased.
         let rotated = profile.rotate_if_due(now.wall, entropy);
         let erased = profile.erase_if_due(now, entropy);
         for key_id in &erased.keys {
@@ -95,7 +95,7 @@ impl KeyLooks {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Looks at the keys when it is time to.
+    /// Runs key maintenance if it is due.
     pub(crate) fn look_after_keys(&mut self) -> Result<(), StoreError> {
         if self.driver.now().mono < self.key_looks.next {
             return Ok(());
@@ -130,18 +130,17 @@ impl<D: Driver> Engine<D> {
         }
     }
 
-    /// Gives the machine the secrets that the profile has now. Links stay; new
-    /// cards leave when they are stored.
+    /// Passes the profile's current secrets to the state machine. Links stay up, and new cards are
+    /// sent once stored.
     ///
-    /// A machine that is to be built anew, because the store failed, gets them
-    /// then.
+    /// After a store failure, the state machine receives them when it is rebuilt.
     pub(crate) fn change_keyring(&mut self) -> Result<(), StoreError> {
         self.reload_keyring();
         let changed = Input::KeyringChanged(Arc::clone(&self.core.keyring));
         self.batch(Some(EngineInput::Mesh(changed)))
     }
 
-    /// Writes down what the next start goes on from.
+    /// Persists the accumulated uptime for the next start.
     pub(crate) fn leave_keys(&mut self) {
         let now = self.driver.now();
         if let Err(error) = self.driver.keys().note_running_time(now, &mut *self.entropy) {

@@ -1,14 +1,14 @@
-//! What is done beside other work, and the searches that wait for it.
+//! Background work, and the searches that wait for it.
 //!
-//! After a start the texts of the history are read into memory, a few at a time. A search
-//! before that would open one message after the other, and everybody else would wait.
+//! After startup the history texts are loaded into memory incrementally. An earlier search would
+//! have to decrypt every message and would block all other work.
 
 use tortalk_api::protocol::Request;
 
 use crate::{Driver, Engine};
 
 impl<D: Driver> Engine<D> {
-    /// Whether a request is a search that is answered when all texts are there.
+    /// Returns true if the request is a search that must wait until all texts are loaded.
     pub(crate) const fn waits_for_texts(&self, request: &Request) -> bool {
         matches!(request, Request::History { search: Some(_), .. })
             && self.core.store.is_reading_texts()
@@ -19,7 +19,7 @@ impl<D: Driver> Engine<D> {
         self.core.mesh.has_work_ahead() || self.core.store.has_work()
     }
 
-    /// Does a little of what nobody waits for.
+    /// Runs one step of background work.
     pub fn do_background_work(&mut self) {
         if self.core.mesh.has_work_ahead() {
             self.core.mesh.work_ahead();
@@ -28,8 +28,8 @@ impl<D: Driver> Engine<D> {
         }
     }
 
-    /// Has the store do a little of what it has to do beside other work. When all texts are
-    /// there, the searches are questions like all others again.
+    /// Runs one step of the store's background work. Once all texts are loaded, requeues the
+    /// waiting searches as ordinary queries.
     pub(crate) fn read_texts(&mut self) {
         if let Err(error) = self.core.store.work() {
             tracing::error!("{error}");

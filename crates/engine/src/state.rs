@@ -1,57 +1,57 @@
-//! How the machine stands to the store: it runs, or is broken until when and why.
+//! Tracks if the state machine is in sync with the store, and the backoff after store failures.
 
 use std::time::Duration;
 
 use tortalk_model::{Backoff, MonoMillis};
 
-/// The first pause after a failure; each further one is twice as long.
+/// The initial backoff after a failure. It doubles with each further failure.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
-/// What the engine may ask of its machine now.
+/// The health of the state machine and the store.
 #[derive(Debug)]
 pub(crate) struct State {
     machine: Machine,
-    /// The store's last fault, as long as it has taken nothing since.
+    /// The last store failure, if no write has succeeded since.
     fault: Option<Fault>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Machine {
-    /// It knows of things that were never committed: to be built anew.
+    /// It contains uncommitted state and must be rebuilt.
     Stale,
-    /// It was built and not yet told that it runs.
+    /// It has been built but not yet started.
     Fresh,
-    /// It knows what the store knows.
+    /// It is in sync with the store.
     Running,
 }
 
 #[derive(Debug, Clone)]
 struct Fault {
-    /// One line: what is wrong and what to do.
+    /// One line with the cause and the remedy.
     line: String,
-    /// Until then links are turned away and nothing is tried unasked.
+    /// The end of the backoff. Until then links are rejected and only requests are attempted.
     until: MonoMillis,
     pause: Duration,
 }
 
 impl State {
-    /// With a machine that was just built.
+    /// Returns the state for a newly built state machine.
     pub(crate) const fn begin() -> Self {
         Self { machine: Machine::Fresh, fault: None }
     }
 
-    /// Whether nothing is tried unasked, because the store has just failed.
+    /// Returns true during the backoff after a store failure.
     pub(crate) fn is_broken(&self, now: MonoMillis) -> bool {
         self.fault.as_ref().is_some_and(|fault| now < fault.until)
     }
 
-    /// What is wrong with the store, as far as is known.
+    /// Returns the store's current error, if any.
     pub(crate) fn fault(&self) -> Option<&str> {
         self.fault.as_ref().map(|fault| fault.line.as_str())
     }
 
-    /// When the engine is to try again; `None` while the machine says when it is due.
+    /// Returns the time of the next retry, or `None` if the state machine's own deadline applies.
     pub(crate) fn next_try(&self, now: MonoMillis) -> Option<MonoMillis> {
         match &self.fault {
             Some(fault) if self.is_broken(now) => Some(fault.until),
@@ -67,24 +67,24 @@ impl State {
         self.machine == Machine::Fresh
     }
 
-    /// What the machine knows does not count any more.
+    /// Marks the state machine as stale.
     pub(crate) const fn lose_machine(&mut self) {
         self.machine = Machine::Stale;
     }
 
-    /// There is a machine that knows what the store knows.
+    /// Records that the state machine was rebuilt from the store.
     pub(crate) const fn built(&mut self) {
         self.machine = Machine::Fresh;
     }
 
-    /// The first batch of a machine is committed.
+    /// Records that the state machine's first batch is committed.
     pub(crate) fn settled(&mut self) {
         if self.is_fresh() {
             self.machine = Machine::Running;
         }
     }
 
-    /// The store did not take what it was given. Whether that is news.
+    /// Records a store failure. Returns true if the error is new.
     pub(crate) fn store_failed(&mut self, line: &str, now: MonoMillis) -> bool {
         let before = self.fault.take();
         let is_news = before.as_ref().is_none_or(|before| before.line != line);
@@ -93,7 +93,7 @@ impl State {
         is_news
     }
 
-    /// The store has taken something. Whether that is news.
+    /// Records a successful write. Returns true if the store had been failing.
     pub(crate) fn store_works(&mut self) -> bool {
         self.fault.take().is_some()
     }

@@ -35,7 +35,7 @@ impl Bench {
         Self::made_at(START)
     }
 
-    /// With a profile that was made at some time.
+    /// Creates a bench whose profile was created at `made`.
     fn made_at(made: UnixMillis) -> Self {
         let dir = TempDir::new().unwrap();
         let path = dir.path().join("profile");
@@ -111,7 +111,7 @@ impl Bench {
         core::mem::take(&mut self.engine.driver.events)
     }
 
-    /// Opens the store anew, as a start does, after another program has run `sql` on its file.
+    /// Runs `sql` on the database file from outside, then reopens the store as at startup.
     fn reopen_after(&mut self, sql: &str) {
         let (path, key) = (
             self.engine.driver.profile.store_path().to_owned(),
@@ -124,7 +124,7 @@ impl Bench {
         self.engine.core.store = Store::open(&path, key, Box::new(OsEntropy)).unwrap();
     }
 
-    /// Lets the pause after a failure be over; how long it was still.
+    /// Skips the rest of the backoff after a failure and returns its length.
     fn wait_out_the_pause(&mut self) -> Duration {
         let now = self.engine.driver.now.mono;
         let pause = self.engine.core.state.next_try(now).expect("the store has failed").since(now);
@@ -132,7 +132,7 @@ impl Bench {
         pause
     }
 
-    /// How many stand in SQLite's log: the last frame of each says how large the database is.
+    /// Counts the commits in SQLite's WAL. A commit's last frame records the database size.
     fn commits(&self) -> usize {
         let log =
             std::fs::read(format!("{}-wal", self.engine.driver.profile.store_path().display()))
@@ -143,7 +143,7 @@ impl Bench {
     }
 }
 
-/// A request of the asker with this number.
+/// Builds a request from the client with this id.
 fn asked(asker: u64, request: Request) -> (EngineInput<TestResponder>, Answered) {
     let (responder, answered) = TestResponder::new();
     (EngineInput::Request(Asker::new(asker), Box::new(request), responder), answered)
@@ -188,7 +188,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     assert!(matches!(before.try_recv(), Ok(LinkAction::Close(..))), "the link is closed");
     assert!(before.try_recv().is_err(), "and told nothing more");
 
-    // Reading goes on, links are turned away, and the line is not repeated.
+    // Reads still work, links are rejected, and the error is not repeated.
     assert_eq!(bench.ask(history()), Ok(Response::History { messages: Vec::new() }));
     let Ok(Response::Status(status)) = bench.ask(Request::Status) else { panic!("no status") };
     assert!(status.store_failed.is_some_and(|line| line.contains("disk is full")));
@@ -197,7 +197,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     assert_eq!(bench.ask(send("again")).unwrap_err().kind, ErrorKind::StoreFailed);
     assert!(bench.told().is_empty());
 
-    // There is room again: the next request finds out, at once.
+    // With space available again, the next request succeeds immediately.
     drop(disk);
     assert!(matches!(bench.ask(send("kept")), Ok(Response::Queued(_))));
     assert!(bench.told().contains(&NodeEvent::StoreWorks));
@@ -244,7 +244,7 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
     let hide = "ALTER TABLE message RENAME TO m; ALTER TABLE unread RENAME TO u;";
     let mend = "DROP VIEW message; DROP VIEW unread;
         ALTER TABLE m RENAME TO message; ALTER TABLE u RENAME TO unread;";
-    // A number that overflows is an error like any other; a text in its place is damage.
+    // An integer overflow is an ordinary error, while text in its place is corruption.
     for (value, is_damage, name) in [("abs(1 << 63)", false, "P7"), ("'text'", true, "p7")] {
         let (text, mut sent) = asked(1, send("kept"));
         let (name, mut renamed) = asked(1, Request::Rename { who: "p7".into(), name: name.into() });
@@ -257,7 +257,7 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
             CREATE VIEW message AS SELECT id, message_id, direction, {value} AS shown FROM m;
             CREATE VIEW unread AS SELECT person, {value} AS count FROM m;"
         ));
-        // What is damaged ends the engine, but only when all is said.
+        // Corruption stops the engine, but only after the output is dispatched.
         let ended = bench.engine.dispatch(batch);
         assert_eq!(ended.is_err(), is_damage, "{ended:?}");
         let sent = sent.try_recv();
@@ -266,7 +266,7 @@ fn what_is_committed_is_answered_as_such_though_it_cannot_be_read() {
             Ok(Ok(Response::Contact { contact })) => assert_eq!(contact.identity, peer),
             other => panic!("{other:?}"),
         }
-        // Whoever listens is told to look again, in place of what cannot be shown.
+        // Subscribers are told to reload instead of receiving the unreadable event.
         let told = bench.told();
         assert!(matches!(told[..], [NodeEvent::Missed { count: 1.. }]), "{told:?}");
         bench.reopen_after(mend);
@@ -286,14 +286,14 @@ fn whoever_asks_much_waits_for_it_alone() {
     }
     let (question, mut status) = asked(2, Request::Status);
     bench.engine.batch(Some(question)).unwrap();
-    // One that is answered is followed by one of somebody else, and by all that is there.
+    // After each answered query, another client's query and all queued inputs get their turn.
     bench.engine.answer_next_query().unwrap();
     assert!(status.try_recv().is_err());
     bench.engine.answer_next_query().unwrap();
     assert!(matches!(status.try_recv(), Ok(Ok(Response::Status(_)))));
     assert_eq!(much.iter_mut().filter_map(|answer| answer.try_recv().ok()).count(), 1);
     assert!(bench.engine.has_queries());
-    // Who has gone away is not answered, and holds up nobody.
+    // A disconnected client's queries are skipped and delay no other client.
     drop(much);
     let (question, mut status) = asked(2, Request::Status);
     bench.engine.batch(Some(question)).unwrap();
@@ -371,7 +371,7 @@ fn a_search_waits_for_the_texts_and_nobody_waits_for_the_search() {
     while bench.engine.core.store.has_work() {
         bench.engine.do_background_work();
     }
-    // One by one, in their order.
+    // One at a time, in order.
     bench.engine.answer_next_query().unwrap();
     assert!(later.try_recv().is_err());
     let Ok(Ok(Response::History { messages })) = found.try_recv() else { panic!("no answer") };

@@ -6,7 +6,7 @@ use tortalk_store::StoreError;
 
 use crate::{Batch, Driver, Engine};
 
-/// What a machine that is built anew is to be told again.
+/// Tor state to replay into a rebuilt state machine.
 #[derive(Default)]
 pub(crate) struct OverTor {
     works: bool,
@@ -24,7 +24,7 @@ impl OverTor {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Says what was said of Tor before this machine was there.
+    /// Replays the Tor state into a newly built state machine.
     pub(crate) fn tell_of_tor(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if let Some(own) = self.over_tor.own.clone() {
             self.step(batch, Input::OnionUp(own))?;

@@ -1,13 +1,13 @@
-//! By what a contact recognises the responder of a link, before it shows itself.
+//! Link tags, which let a contact recognise a link's responder before revealing its own identity.
 //!
 //! ```text
 //! pair = H(LINK_PAIR ‖ X25519(own secret, the other's key) ‖ lower identity 32 ‖ higher one 32)
 //! tag  = first 8 bytes of K(pair, LINK_TAG ‖ e_i 32 ‖ e_r 32)
 //! ```
 //!
-//! Two people have one pair secret, which nobody else can know: neither who was shown a card
-//! of theirs nor who was a contact of both. It is made of the identities alone, so it holds
-//! whatever cards they have of each other.
+//! Only the two users can compute their pair secret; holders of their cards and mutual contacts
+//! cannot. It is derived from the identity keys only, so it does not depend on which cards they
+//! have of each other.
 
 use core::fmt;
 use core::ops::Range;
@@ -22,16 +22,16 @@ use zeroize::Zeroizing;
 
 use crate::{IdentitySecret, crypto};
 
-/// One tag.
+/// A link tag.
 pub type LinkTag = [u8; LINK_TAG_BYTES];
 
-/// The shares of both ends of a handshake, the initiator's first.
+/// The ephemeral key shares of a handshake, the initiator's first.
 pub type Shares<'a> = [&'a [u8; 32]; 2];
 
-/// Whoever has up to so many contacts, or a multiple, takes the same time to look for their tags.
+/// Tag lookup is padded to a multiple of this many contacts, so its timing hides the exact count.
 const COMPARED: usize = 1024;
 
-/// What we have in common with one person. Nothing of it is ever shown.
+/// The pair secret shared with one other user. It is never revealed.
 pub struct Acquaintance {
     me: Arc<IdentitySecret>,
     other: IdentityKey,
@@ -39,12 +39,13 @@ pub struct Acquaintance {
 }
 
 impl Acquaintance {
-    /// With somebody, or with another copy of ourselves. It counts once it is prepared.
+    /// Creates an entry for another user or for a clone of our own identity. It has no effect until
+    /// it is prepared.
     pub const fn new(me: Arc<IdentitySecret>, other: IdentityKey) -> Self {
         Self { me, other, pair: OnceLock::new() }
     }
 
-    /// Computes the secret, once and for 50 µs. What is no key has nothing in common with anybody.
+    /// Computes and caches the pair secret (about 50 µs). An invalid key gets no secret.
     pub fn prepare(&self) {
         if self.pair.get().is_some() {
             return;
@@ -58,8 +59,8 @@ impl Acquaintance {
         self.pair.get_or_init(|| Zeroizing::new(hash::labelled(label::LINK_PAIR, &parts)));
     }
 
-    /// The tag for this person on the link with these shares; `None` before it is prepared, and
-    /// for what is no key.
+    /// Returns this user's tag for the handshake with `shares`, or `None` if the entry is not
+    /// prepared or the key is invalid.
     pub fn tag(&self, shares: Shares<'_>) -> Option<LinkTag> {
         self.pair.get().map(|pair| tag(pair, shares))
     }
@@ -71,12 +72,12 @@ fn tag(pair: &[u8; 32], [initiator, responder]: Shares<'_>) -> LinkTag {
     *hash.first_chunk().expect("8 bytes of 32")
 }
 
-/// Everybody who may recognise us, and whom we recognise.
+/// The set of users with whom we have mutual recognition on links.
 #[derive(Default)]
 pub struct Acquaintances {
-    /// Those who have a tag on each link.
+    /// Users who get a tag on every link.
     first: Vec<Arc<Acquaintance>>,
-    /// Those who share the places that are left.
+    /// Users who share the remaining tag slots.
     others: Vec<Arc<Acquaintance>>,
     turns: Mutex<Turns>,
 }
@@ -94,15 +95,15 @@ impl FromIterator<Arc<Acquaintance>> for Acquaintances {
 }
 
 impl Acquaintances {
-    /// `first` have a tag on each link, as far as there are places; the others take turns where
-    /// there are too many.
+    /// Creates the set. `first` get a tag on every link, up to the number of slots. `others` rotate
+    /// through the remaining slots if they do not all fit.
     pub fn new(first: Vec<Arc<Acquaintance>>, others: Vec<Arc<Acquaintance>>) -> Self {
         let turns = Mutex::new(Turns { order: (0..others.len()).collect(), next: 0 });
         Self { first, others, turns }
     }
 
-    /// Computes now what is computed once. Who is not prepared yet is passed over on links, so
-    /// that none waits for it.
+    /// Precomputes all pair secrets. Links skip unprepared entries so that they never wait for the
+    /// computation.
     pub fn prepare(&self) {
         self.all().for_each(Acquaintance::prepare);
     }
@@ -111,7 +112,7 @@ impl Acquaintances {
         self.first.iter().chain(&self.others).map(|one| &**one)
     }
 
-    /// Draws who has a tag on the next link, and where it stands.
+    /// Randomly selects who gets a tag on the next link, and in which slot.
     // req: LNK-51
     pub fn draw(&self, entropy: &mut dyn Entropy) -> TagKeys {
         let mut keys = Zeroizing::new(vec![[0; 32]; LINK_TAGS]);
@@ -136,9 +137,10 @@ impl Acquaintances {
         TagKeys(keys)
     }
 
-    /// Whether one of these tags was made by one of them, for the link with these shares.
-    /// Which one, or that it is none, does not show in the time that this takes; nor does how
-    /// many they are, but for the thousands.
+    /// Returns true if a user in this set made one of `tags` for the handshake with `shares`.
+    ///
+    /// The running time does not reveal whether or which tag matched, and reveals the size of the
+    /// set only to the next multiple of 1,024.
     pub fn made_one_of(&self, tags: &[LinkTag; LINK_TAGS], shares: Shares<'_>) -> bool {
         let nobody = [0; 32];
         let pairs = self.all().map(|one| one.pair.get().map(|pair| &**pair));
@@ -157,18 +159,18 @@ impl Acquaintances {
     }
 }
 
-/// Whose turn it is, of so many that not all have a place.
+/// Rotation of the users who compete for the remaining tag slots.
 #[derive(Default)]
 struct Turns {
-    /// From `next` on, around the end: who has waited longest.
+    /// Circular queue that starts at `next`, longest-waiting first.
     order: Vec<usize>,
     next: usize,
 }
 
 impl Turns {
-    /// As many as there are dice, or all; nobody twice. It is each time one of the half that has
-    /// waited longer: with an order that holds, somebody who dials each second time could miss
-    /// their turn for ever.
+    /// Selects one distinct user per element of `dice`, or all users if there are fewer. Each is
+    /// picked at random from the half that has waited longest. With a fixed order, a peer who dials
+    /// every second link could starve.
     fn take(&mut self, dice: &[[u8; 8]]) -> Vec<usize> {
         let all = self.order.len();
         let count = dice.len().min(all);
@@ -184,17 +186,17 @@ impl Turns {
     }
 }
 
-/// One of a few numbers. The first ones are more probable by less than 2^-32.
+/// Maps random bytes to a number in the small range `among`. The modulo bias is below 2^-32.
 fn die(dice: [u8; 8], among: Range<usize>) -> usize {
     among.start + (u64::from_le_bytes(dice) % among.len() as u64) as usize
 }
 
-/// By what a responder makes its tags: pair secrets, and random keys in the places that are left.
-/// It takes the same time however many there are of each.
+/// The keys from which a responder computes its tags: pair secrets, with random keys in the unused
+/// slots. Timing does not depend on the number of either.
 pub struct TagKeys(Zeroizing<Vec<[u8; 32]>>);
 
 impl TagKeys {
-    /// The tags on the link with these shares.
+    /// Computes the tags for the handshake with `shares`.
     pub fn tags(&self, shares: Shares<'_>) -> [LinkTag; LINK_TAGS] {
         core::array::from_fn(|place| tag(&self.0[place], shares))
     }
@@ -270,7 +272,7 @@ mod tests {
             let known = tags.iter().filter(|tag| expected.contains(tag)).count();
             assert_eq!(known, LINK_TAGS, "no place is left free");
             places.extend(tags.iter().position(|tag| *tag == expected[0]));
-            // Each second link, as for somebody who shares the node with one who dials as often.
+            // Sample every second link, as seen by one of two peers that dial equally often.
             for (person, tag) in expected.iter().enumerate().filter(|_| link % 2 == 0) {
                 if tags.contains(tag) {
                     longest = longest.max(link - last[person]);

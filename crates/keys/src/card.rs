@@ -1,4 +1,4 @@
-//! Cards: what a person publishes about themselves, signed.
+//! Cards: the signed profile data that a user publishes.
 //!
 //! ```text
 //! layout u8 = 1 ‖ kind u8 ‖ identity 32 ‖ device_id 8 ‖ seq u64 ‖ name bytes8
@@ -9,9 +9,9 @@
 //!   ‖ features bytes16 ‖ ext bytes16 ‖ signature 64
 //! ```
 //!
-//! An intro card is for strangers. A contact card holds secrets that all contacts
-//! share; only accepted contacts get it. [`Card::parse`] and [`Card::sign`] are
-//! the only ways to have one, so a [`Card`] is always valid and signed.
+//! An intro card is for strangers. A contact card holds secrets shared with all contacts and is
+//! sent only to accepted contacts. Every [`Card`] originates from [`Card::parse`] or
+//! [`Card::sign`], so it is always valid and signed.
 
 use core::fmt;
 
@@ -32,7 +32,7 @@ pub use error::CardError;
 pub use items::Items;
 pub use spelling::spell;
 
-/// For whom a card is.
+/// The audience of a card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CardKind {
     /// Strangers.
@@ -42,7 +42,7 @@ pub enum CardKind {
 }
 
 impl CardKind {
-    /// The byte that stands for it in a card.
+    /// Returns the kind's encoding in a card.
     pub const fn to_byte(self) -> u8 {
         match self {
             Self::Intro => 0,
@@ -51,17 +51,17 @@ impl CardKind {
     }
 }
 
-/// Whose mail a mailbox takes.
+/// The senders that a mailbox is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MailboxKind {
-    /// Strangers'.
+    /// Strangers.
     Intro,
-    /// Accepted contacts'.
+    /// Accepted contacts.
     Contact,
 }
 
 impl MailboxKind {
-    /// The byte that stands for it in a card and in what the mailbox key signs.
+    /// Returns the kind's encoding in a card and in the mailbox ownership signature.
     pub const fn to_byte(self) -> u8 {
         match self {
             Self::Intro => 0,
@@ -70,21 +70,21 @@ impl MailboxKind {
     }
 }
 
-/// A sealing key and when it may be sealed to.
+/// A sealing key and its validity window.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SealingKeyEntry {
-    /// The device that opens what is sealed to it.
+    /// The device that holds the secret key.
     pub device_id: DeviceId,
-    /// The first moment at which it may be sealed to, in its owner's clock.
+    /// Start of the validity window (inclusive), by the owner's clock.
     pub not_before: UnixMillis,
-    /// The moment from which on it may not, in its owner's clock.
+    /// End of the validity window (exclusive), by the owner's clock.
     pub not_after: UnixMillis,
-    /// The public key of suite 1. Whether it is one shows when it is sealed to.
+    /// The suite 1 public key. It is validated only when used for sealing.
     pub public: Box<[u8; SUITE_1_PUBLIC_BYTES]>,
 }
 
 impl SealingKeyEntry {
-    /// Whether `at`, in the owner's clock, lies in the key's window.
+    /// Returns true if `at`, by the owner's clock, is within the validity window.
     pub const fn is_valid_at(&self, at: UnixMillis) -> bool {
         self.not_before.0 <= at.0 && at.0 < self.not_after.0
     }
@@ -96,12 +96,12 @@ impl fmt::Debug for SealingKeyEntry {
     }
 }
 
-/// A mailbox and its key's statement of whose it is.
+/// A mailbox and its ownership signature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MailboxEntry {
-    /// Whose mail it takes.
+    /// The senders that the mailbox is for.
     pub kind: MailboxKind,
-    /// The device that empties it.
+    /// The device that receives from the mailbox.
     pub device_id: DeviceId,
     /// The mailbox.
     pub mailbox: MailboxKey,
@@ -109,16 +109,16 @@ pub struct MailboxEntry {
     pub ownership: Signature,
 }
 
-/// What only accepted contacts learn. `Debug` shows none of the secrets.
+/// The card fields that only accepted contacts get. `Debug` omits the secrets.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ContactPart {
-    /// Makes the stamps on envelopes for the contact mailbox.
+    /// Key for stamping envelopes addressed to the contact mailbox.
     pub deposit_key: [u8; 32],
-    /// Opens the contact card that lies at the relays.
+    /// Key that decrypts the contact card stored at the relays.
     pub read_key: [u8; 32],
-    /// Where the contact mailbox is kept; at most four, the first is tried first.
+    /// Up to four relays that host the contact mailbox, in order of preference.
     pub relays: Vec<RelayAddress>,
-    /// How to link with the person over Tor.
+    /// Onion service for linking with the user over Tor.
     pub onion: Option<OnionAddress>,
 }
 
@@ -131,37 +131,37 @@ impl fmt::Debug for ContactPart {
     }
 }
 
-/// What a card is to say; [`Card::sign`] makes a card of it.
+/// The unsigned contents of a card, the input to [`Card::sign`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CardDraft {
-    /// The device that made it.
+    /// The device that issues the card.
     pub device_id: DeviceId,
-    /// Its place among the identity's cards: see [`next_seq`].
+    /// Sequence number among the identity's cards; see [`next_seq`].
     pub seq: u64,
-    /// What the person is called, as [`spell`] has it.
+    /// The user's name, as returned by [`spell`].
     pub name: String,
-    /// One to four.
+    /// One to four sealing keys.
     pub sealing_keys: Vec<SealingKeyEntry>,
     /// Present in a contact card, absent in an intro card.
     pub contact: Option<ContactPart>,
-    /// Bits of what the person's program can do; at most 256 bytes.
+    /// Feature bits of the user's client; at most 256 bytes.
     pub features: Vec<u8>,
-    /// What [`spell`] has for it, and items of later versions; at most 1,024 bytes.
+    /// The item returned by [`spell`] and items of later versions; at most 1,024 bytes.
     pub ext: Vec<u8>,
 }
 
-/// A mailbox that goes into a card, with the key that signs for it.
+/// A mailbox to list in a card, with the secret key for its ownership signature.
 #[derive(Debug, Clone, Copy)]
 pub struct MailboxSigner<'a> {
-    /// Whose mail it takes.
+    /// The senders that the mailbox is for.
     pub kind: MailboxKind,
-    /// The device that empties it.
+    /// The device that receives from the mailbox.
     pub device_id: DeviceId,
-    /// Its key.
+    /// The mailbox's secret key.
     pub secret: &'a MailboxSecret,
 }
 
-/// A card that was checked whole.
+/// A fully validated card.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Card {
     bytes: Vec<u8>,
@@ -169,10 +169,11 @@ pub struct Card {
 }
 
 impl Card {
-    /// Makes and signs a card; the mailboxes' own signatures are made with it.
+    /// Builds and signs a card, including the mailbox ownership signatures.
     ///
     /// # Errors
-    /// As [`Card::parse`], which checks the result.
+    ///
+    /// See [`Card::parse`], which validates the result.
     pub fn sign(
         draft: CardDraft,
         identity: &IdentitySecret,
@@ -183,113 +184,116 @@ impl Card {
         Self::parse(&[&signed[..], signature.as_bytes()].concat())
     }
 
-    /// Checks bytes from outside.
+    /// Parses and validates untrusted bytes.
     ///
     /// # Errors
-    /// [`CardError`], in checking order: size, layout and limits, keys, name,
-    /// windows, mailboxes, ownership signatures, identity signature.
+    ///
+    /// [`CardError`], in the order checked: size, layout and limits, keys, name, validity windows,
+    /// mailboxes, ownership signatures, identity signature.
     pub fn parse(bytes: &[u8]) -> Result<Self, CardError> {
         let (fields, signed_len) = layout::read(bytes)?;
         check::all(&fields, &bytes[..signed_len])?;
         Ok(Self { bytes: bytes.to_vec(), fields })
     }
 
-    /// Reads a card that [`Card::parse`] has taken before, without checking its signatures
-    /// again. **Only for bytes that nobody can have changed since**: those of one's own
-    /// store, which are sealed there.
+    /// Parses a card that [`Card::parse`] accepted earlier, without verifying its signatures again.
+    /// **Use only for bytes that cannot have been tampered with**, namely those sealed in the
+    /// node's own store.
     ///
     /// # Errors
-    /// [`CardError::Layout`] and limits.
+    ///
+    /// [`CardError::Layout`] and exceeded limits.
     pub fn reread(bytes: &[u8]) -> Result<Self, CardError> {
         let (fields, _) = layout::read(bytes)?;
         Ok(Self { bytes: bytes.to_vec(), fields })
     }
 
-    /// The card as it came or was made, signature included.
+    /// Returns the encoded card, including its signature.
     pub fn as_bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// The card as it came or was made, signature included.
+    /// Converts into the encoded card, including its signature.
     pub fn into_bytes(self) -> Vec<u8> {
         self.bytes
     }
 
-    /// For whom it is.
+    /// Returns the card's kind.
     pub const fn kind(&self) -> CardKind {
         self.fields.kind()
     }
 
-    /// Whose card it is.
+    /// Returns the owner's identity.
     pub const fn identity(&self) -> IdentityKey {
         self.fields.identity
     }
 
-    /// The device that made it.
+    /// Returns the device that issued the card.
     pub const fn device_id(&self) -> DeviceId {
         self.fields.device_id
     }
 
-    /// Its place among the identity's cards.
+    /// Returns the sequence number among the identity's cards.
     pub const fn seq(&self) -> u64 {
         self.fields.seq
     }
 
-    /// The field `name`, without characters that are not seen; may be empty. For people
-    /// there is [`Self::called`].
+    /// Returns the `name` field, which has no invisible characters and may be empty. For display,
+    /// use [`Self::called`].
     pub fn name(&self) -> &str {
         &self.fields.name
     }
 
-    /// What the person calls themselves, as they write it; may be empty.
+    /// Returns the display name as the user spells it. May be empty.
     pub fn called(&self) -> &str {
         spelling::read(&self.fields.name, &self.fields.ext).unwrap_or(&self.fields.name)
     }
 
-    /// One to four sealing keys, whatever their windows.
+    /// Returns all one to four sealing keys, regardless of validity.
     pub fn sealing_keys(&self) -> &[SealingKeyEntry] {
         &self.fields.sealing_keys
     }
 
-    /// One to four mailboxes.
+    /// Returns the one to four mailboxes.
     pub fn mailboxes(&self) -> &[MailboxEntry] {
         &self.fields.mailboxes
     }
 
-    /// What only a contact card has.
+    /// Returns the contact part, if this is a contact card.
     pub const fn contact(&self) -> Option<&ContactPart> {
         self.fields.contact.as_ref()
     }
 
-    /// The feature bytes.
+    /// Returns the feature bytes.
     pub fn features(&self) -> &[u8] {
         &self.fields.features
     }
 
-    /// The extension bytes.
+    /// Returns the extension bytes.
     pub fn ext(&self) -> &[u8] {
         &self.fields.ext
     }
 
-    /// The hash of the key that may say what becomes of this identity, where it has one.
+    /// Returns the hash of this identity's recovery key, if it has one.
     pub fn recovery(&self) -> Option<RecoveryHash> {
         items::recovery(self.ext())
     }
 
-    /// What its recovery key says of this identity: that another one takes its place, or that
-    /// it is given up. Whether it is that key is for [`Statement::holds`] to say.
+    /// Returns the recovery statement that names this identity's successor or revokes it. The
+    /// statement is unverified; check it with [`Statement::holds`].
     pub fn end(&self) -> Option<Statement> {
         items::end(self.ext()).filter(|statement| statement.identity == self.identity())
     }
 
-    /// Whose place this identity takes, the earliest first: each statement leads to the next
-    /// one, the last to this identity. Whether they hold is for [`Self::takes_place_of`].
+    /// Returns the succession statements of this identity's predecessors, oldest first. Each names
+    /// the subject of the next as its successor, and the last names this identity. They are
+    /// unverified; see [`Self::takes_place_of`].
     pub fn earlier(&self) -> Vec<Statement> {
         items::earlier(self.ext(), &self.identity())
     }
 
-    /// Whether this identity takes the place of `earlier`, whose recovery key has this hash:
-    /// then the hash of its own.
+    /// Verifies that this identity succeeds `earlier`, whose recovery key hashes to `recovery`. If
+    /// so, returns the hash of this identity's recovery key.
     pub fn takes_place_of(
         &self,
         earlier: &IdentityKey,
@@ -303,9 +307,8 @@ impl Card {
         })
     }
 
-    /// The sealing key to use at `at` in the owner's clock: of those whose window
-    /// holds it, the one that begins last; of two that begin together, the first
-    /// in the card.
+    /// Returns the key with the latest `not_before` among those valid at `at` by the owner's clock.
+    /// Ties go to the first in the card.
     pub fn newest_sealing_key(&self, at: UnixMillis) -> Option<&SealingKeyEntry> {
         // req: IDN-48
         self.sealing_keys()
@@ -315,20 +318,19 @@ impl Card {
             .max_by_key(|key| key.not_before)
     }
 
-    /// The mailbox that strangers write to: the first of its kind.
+    /// Returns the first intro mailbox, which strangers send to.
     pub fn intro_mailbox(&self) -> MailboxKey {
         self.first_mailbox(MailboxKind::Intro).expect("every valid card has an intro mailbox")
     }
 
-    /// The mailbox that contacts write to: the first of its kind. Every contact
-    /// card has one.
+    /// Returns the first contact mailbox, which contacts send to. Every contact card has one.
     pub fn contact_mailbox(&self) -> Option<MailboxKey> {
         self.first_mailbox(MailboxKind::Contact)
     }
 
-    /// Whether this card takes the place of `other`: both are of one identity, and
-    /// it has the larger `seq` among cards of one kind, or is a contact card where
-    /// the other is an intro card. An intro card never replaces a contact card.
+    /// Returns true if this card replaces `other`. Both must have the same identity. Between cards
+    /// of the same kind the larger `seq` wins; otherwise the contact card wins, so an intro card
+    /// never replaces a contact card.
     pub fn supersedes(&self, other: &Self) -> bool {
         // req: IDN-45
         if self.identity() != other.identity() {
@@ -342,8 +344,8 @@ impl Card {
         self.seq() > other.seq()
     }
 
-    /// Whether its `seq` lies more than 48 hours ahead of the reader's clock: then
-    /// it is kept but replaces nothing yet.
+    /// Returns true if `seq` is more than 48 hours ahead of the reader's clock. Such a card is kept
+    /// but does not replace another yet.
     pub const fn is_ahead_of(&self, now: UnixMillis) -> bool {
         // req: IDN-46
         self.fields.seq > now.saturating_add(CARD_AHEAD_MAX).0
@@ -360,7 +362,7 @@ impl fmt::Debug for Card {
     }
 }
 
-/// The `seq` of an identity's next card: the time, and more than the last one's.
+/// Returns the `seq` for an identity's next card: the current time, but always greater than `last`.
 pub const fn next_seq(last: Option<u64>, now: UnixMillis) -> u64 {
     // req: IDN-44
     match last {

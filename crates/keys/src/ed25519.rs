@@ -1,11 +1,11 @@
-//! Ed25519: one strict rule for every key and every signature.
+//! Ed25519 with the same strict validation for every key and signature.
 
 use core::fmt;
 
 use ed25519_dalek::{Signer as _, SigningKey, VerifyingKey};
 
-/// An Ed25519 signature: `R` and `S` of RFC 8032, 64 bytes. Any bytes are one;
-/// whether it is valid is asked where it is verified.
+/// An Ed25519 signature: `R` and `S` of RFC 8032, 64 bytes. The bytes are not validated until
+/// verification.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Signature([u8; 64]);
 
@@ -18,7 +18,7 @@ impl Signature {
         Self(bytes)
     }
 
-    /// The bytes.
+    /// Returns the raw bytes.
     pub const fn as_bytes(&self) -> &[u8; 64] {
         &self.0
     }
@@ -39,35 +39,34 @@ impl fmt::Debug for Signature {
     }
 }
 
-/// Why 32 bytes are not a public key.
+/// Error from validating a public key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum KeyError {
-    /// No point of the curve has this encoding.
+    /// The bytes do not encode a curve point.
     #[error("the key is not a point on the curve")]
     NoPoint,
-    /// A point of the curve, in an encoding that is not its canonical one.
+    /// The point's encoding is not canonical.
     #[error("the key's encoding is not canonical")]
     NotCanonical,
-    /// One of the eight points of small order, for which signatures prove
-    /// nothing.
+    /// The key is one of the eight small-order points, for which signatures prove nothing.
     #[error("the key has small order")]
     SmallOrder,
 }
 
-/// Why a signature proves nothing.
+/// Error from verifying a signature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SignatureError {
-    /// The key that it is checked against is none.
+    /// The public key is invalid.
     #[error("the signer's key is not valid: {0}")]
     Key(#[from] KeyError),
-    /// It was not made by this key over these bytes.
+    /// The signature does not match the key and message.
     #[error("the signature is not valid")]
     Invalid,
 }
 
-/// Signs a label and what follows it.
+/// Signs `label` followed by `bytes`.
 pub(crate) fn sign(key: &SigningKey, label: &[u8], bytes: &[u8]) -> Signature {
     // req: IDN-02, CNV-07
     Signature(key.sign(&[label, bytes].concat()).to_bytes())
@@ -76,8 +75,8 @@ pub(crate) fn sign(key: &SigningKey, label: &[u8], bytes: &[u8]) -> Signature {
 /// Decodes a key by the rules of CNV-10 and CNV-11.
 pub(crate) fn check_key(bytes: &[u8; 32]) -> Result<VerifyingKey, KeyError> {
     let key = VerifyingKey::from_bytes(bytes).map_err(|_| KeyError::NoPoint)?;
-    // The library reduces a coordinate of 2^255 − 19 or more, and ignores the
-    // sign of zero; encoding the point again shows both.
+    // The library reduces coordinates of 2^255 − 19 or more and ignores the sign of zero.
+    // Re-encoding the point detects both.
     // req: CNV-10
     if VerifyingKey::from(key.to_edwards()).as_bytes() != bytes {
         return Err(KeyError::NotCanonical);
@@ -89,7 +88,7 @@ pub(crate) fn check_key(bytes: &[u8; 32]) -> Result<VerifyingKey, KeyError> {
     Ok(key)
 }
 
-/// Verifies a signature over a label and what follows it (CNV-10 to CNV-16).
+/// Verifies a signature over `label` followed by `bytes` (CNV-10 to CNV-16).
 pub(crate) fn verify(
     key: &[u8; 32],
     label: &[u8],

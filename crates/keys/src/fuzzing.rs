@@ -1,6 +1,5 @@
-//! Signatures under the fuzzer, and in no other build: a hash in their place,
-//! and on demand none at all. A fuzzer never finds a signature, so that without
-//! this it would never come past one.
+//! Fake signatures for fuzzing builds only. A hash replaces the signature, and verification can be
+//! turned off. A fuzzer cannot forge signatures, so it would otherwise never get past one.
 
 use core::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -10,7 +9,7 @@ use tortalk_model::hash;
 
 use crate::{KeyError, Signature, SignatureError, ed25519};
 
-/// Keys whose checks are remembered.
+/// Capacity of the key validation cache.
 const KEYS_MAX: usize = 4096;
 
 type Keys = BTreeMap<[u8; 32], Result<VerifyingKey, KeyError>>;
@@ -20,8 +19,7 @@ thread_local! {
     static KEYS: RefCell<Keys> = const { RefCell::new(Keys::new()) };
 }
 
-/// Takes every signature of a valid key for good while `during` runs on this
-/// thread.
+/// Runs `during` with every signature by a valid key accepted on this thread.
 pub fn with_any_signature<T>(during: impl FnOnce() -> T) -> T {
     let before = ANY.replace(true);
     let result = during();
@@ -29,13 +27,12 @@ pub fn with_any_signature<T>(during: impl FnOnce() -> T) -> T {
     result
 }
 
-/// Whether nothing is verified on this thread for now.
+/// Returns true if verification is currently off on this thread.
 pub fn is_any() -> bool {
     ANY.get()
 }
 
-/// What checking a key gives. It is checked in earnest, and once: the same few
-/// keys come again and again.
+/// Runs the real key validation and caches the result, because the same few keys recur.
 pub(crate) fn check_key(bytes: &[u8; 32]) -> Result<VerifyingKey, KeyError> {
     KEYS.with_borrow_mut(|keys| {
         if keys.len() > KEYS_MAX {

@@ -1,4 +1,4 @@
-//! The invite: what one person passes to another so that they can meet.
+//! The invite, which one user gives another to make contact.
 //!
 //! ```text
 //! full: layout u8 = 1 ‖ identity 32 ‖ intro_mailbox 32 ‖ read_key 32
@@ -6,8 +6,8 @@
 //! bare: layout u8 = 0 ‖ identity 32 ‖ checksum 4
 //! ```
 //!
-//! As text it is `mesh:` and the bytes in base32. The checksum finds typing
-//! errors; it proves nothing.
+//! The text form is `mesh:` followed by the bytes in base32. The checksum detects typos; it does
+//! not authenticate.
 
 use core::fmt;
 
@@ -27,7 +27,7 @@ const LAYOUT_BARE: u8 = 0;
 const LAYOUT_FULL: u8 = 1;
 const CHECKSUM_BYTES: usize = 4;
 
-/// What is wrong with an invite, and what to do about it.
+/// Error from parsing an invite. Each message tells the user what to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum InviteError {
@@ -37,86 +37,84 @@ pub enum InviteError {
     /// Text of more than 4,096 bytes (IDN-15).
     #[error("too long to be a torTalk invite; copy only the invite")]
     TextTooLong,
-    /// A character that no address has (IDN-17).
+    /// A character outside the base32 alphabet (IDN-17).
     #[error("the invite has a typo: `{0}` is not a valid character; copy the whole invite again")]
     Character(char),
-    /// The text is not whole: its end is missing.
+    /// The end of the text is missing.
     #[error("the end of the invite is missing; copy the whole invite again")]
     Truncated,
     /// The checksum does not match (IDN-18).
     #[error("the invite has a typo: its checksum does not match; copy the whole invite again")]
     Checksum,
-    /// A whole address with something behind it.
+    /// A complete invite followed by extra data.
     #[error("there is extra text after the invite; copy only the invite")]
     Trailing,
-    /// A text with more than one invite in it.
+    /// The text contains more than one invite.
     #[error("this text contains two different torTalk invites; give only one")]
     Several,
-    /// A layout that this version does not know, with a checksum that matches
-    /// (IDN-19).
+    /// The checksum matches, but the layout is unknown to this version (IDN-19).
     #[error("the invite was created by a newer torTalk (layout {0}); update torTalk to use it")]
     NewerLayout(u8),
-    /// More than 250 bytes, with a checksum that matches (IDN-20).
+    /// The checksum matches, but the invite exceeds 250 bytes (IDN-20).
     #[error("the invite is malformed ({0} bytes, limit 250); ask for a new one")]
     TooLong(usize),
-    /// The checksum matches but the bytes are not the layout.
+    /// The checksum matches, but the bytes do not match the layout.
     #[error("the invite is malformed ({0}); ask for a new one")]
     Layout(#[from] LayoutError),
-    /// One of its keys is no key (IDN-01).
+    /// A public key is invalid (IDN-01).
     #[error("the invite is malformed ({0}); ask for a new one")]
     Key(#[from] KeyError),
-    /// One of its relays is not well-formed.
+    /// A relay address is malformed.
     #[error("the invite is malformed ({0}); ask for a new one")]
     Relay(RelayError),
 }
 
-/// An invite whose keys and relays were checked.
+/// An invite with validated keys and relays.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Invite {
-    /// Enough to reach someone who is far away.
+    /// An invite with enough information to reach a remote user.
     Full {
-        /// The person.
+        /// The user's identity.
         identity: IdentityKey,
-        /// Where strangers' requests go.
+        /// The mailbox for contact requests from strangers.
         intro_mailbox: MailboxKey,
-        /// Opens the intro card that lies at the relays.
+        /// Key that decrypts the intro card stored at the relays.
         read_key: [u8; 32],
-        /// Where the intro card lies; at most two, the first is tried first.
+        /// Up to two relays that store the intro card, in order of preference.
         relays: Vec<RelayAddress>,
     },
-    /// Enough for someone to whom there is a link already.
+    /// An invite that suffices when a link to the user already exists.
     Bare {
-        /// The person.
+        /// The user's identity.
         identity: IdentityKey,
     },
 }
 
 impl Invite {
-    /// Whose invite it is.
+    /// Returns the identity of the invite's owner.
     pub const fn identity(&self) -> IdentityKey {
         match self {
             Self::Full { identity, .. } | Self::Bare { identity } => *identity,
         }
     }
 
-    /// Reads text as people paste it: upper or lower case, white space anywhere.
+    /// Parses the text form, ignoring case and whitespace.
     ///
     /// # Errors
-    /// [`InviteError`], which tells a typing error from a text cut short, from a
-    /// text that is something else and from an invite of a newer kind. Each is
-    /// one line that says what to do.
+    ///
+    /// [`InviteError`], which distinguishes typos, truncation, unrelated text and invites of a
+    /// newer layout. Each message is one line that says what to do.
     pub fn parse_text(text: &str) -> Result<Self, InviteError> {
         text::parse(text)
     }
 
-    /// Finds the invite in a text that people paste: with words, quotes, brackets or `> `
-    /// around it, in a link with `%3A`, broken into lines, with characters between the
-    /// letters that are not seen, or without its `mesh:`.
+    /// Finds an invite in pasted text. Tolerates surrounding words, quotes, brackets and `> `,
+    /// percent-encoding (`%3A`), line breaks, invisible characters and a missing `mesh:`.
     ///
     /// # Errors
-    /// [`InviteError::NotAnAddress`] where nothing in the text is meant as one,
-    /// [`InviteError::Several`] where it is not clear which is meant, and otherwise what is
-    /// wrong with the first that was meant.
+    ///
+    /// [`InviteError::NotAnAddress`] if the text has no candidate, [`InviteError::Several`] if it
+    /// is ambiguous, and otherwise the error of the first candidate.
     pub fn find(text: &str) -> Result<Self, InviteError> {
         pasted::find(text)
     }
@@ -125,22 +123,23 @@ impl Invite {
         matches!(self, Self::Full { .. })
     }
 
-    /// The invite as text, for copying and as a link.
+    /// Returns the text form, for copying or use as a URI.
     pub fn to_text(&self) -> String {
         // req: IDN-11
         format!("{}{}", text::SCHEME, BASE32_NOPAD.encode(&self.to_bytes()).to_ascii_lowercase())
     }
 
-    /// The invite as text for a QR code: upper case, so that the code stays in
-    /// its alphanumeric mode and small.
+    /// Returns the text form in upper case, so that a QR code can use the compact alphanumeric
+    /// mode.
     pub fn to_qr_text(&self) -> String {
         // req: IDN-12
         self.to_text().to_ascii_uppercase()
     }
 
-    /// Reads an invite's bytes.
+    /// Parses the binary form.
     ///
     /// # Errors
+    ///
     /// [`InviteError`], in the checking order of spec/identity.md.
     pub fn parse(bytes: &[u8]) -> Result<Self, InviteError> {
         let (body, checksum) =
@@ -159,10 +158,10 @@ impl Invite {
         Ok(invite)
     }
 
-    /// The invite's bytes.
+    /// Returns the binary form.
     ///
-    /// At most two relays are written, and none that would make the invite longer
-    /// than 250 bytes: a second one with a long host name is left out.
+    /// Writes at most two relays and omits any that would exceed the 250-byte limit, such as a
+    /// second relay with a long host name.
     pub fn to_bytes(&self) -> Vec<u8> {
         let body = match self {
             Self::Full { identity, intro_mailbox, read_key, relays } => {
@@ -220,7 +219,7 @@ fn checksum_of(body: &[u8]) -> [u8; CHECKSUM_BYTES] {
     *hash.first_chunk().expect("4 bytes of 32")
 }
 
-/// The relays from the front that fit into an invite.
+/// Returns the longest prefix of `relays` that fits into an invite.
 fn fitting(relays: &[RelayAddress]) -> &[RelayAddress] {
     let mut left = INVITE_BYTES_MAX - (1 + 3 * 32 + 1 + CHECKSUM_BYTES);
     let count = relays
@@ -236,7 +235,7 @@ fn fitting(relays: &[RelayAddress]) -> &[RelayAddress] {
     &relays[..count]
 }
 
-/// Why the last four bytes are not the checksum of those before.
+/// Determines the likely cause of a checksum mismatch.
 fn diagnose(bytes: &[u8]) -> InviteError {
     let mut reader = Reader::new(bytes);
     match Invite::read(&mut reader) {

@@ -1,22 +1,21 @@
-//! Keys, and everything that is signed or handed to a person: invite, cards,
-//! proofs of a link, stamps, safety numbers (spec/identity.md).
+//! Keys and everything that is signed or shared between users: invites, cards, link proofs, stamps
+//! and safety numbers (spec/identity.md).
 //!
-//! Signatures are Ed25519, verified by the strict rules of spec/README.md
-//! (CNV-10 to CNV-16) and by nothing weaker. This crate never seals or opens a
-//! message and has no library in its tree that could; a relay builds on it. It
-//! never reads a clock, draws randomness or touches a file: a caller brings
-//! seeds and times.
+//! Signatures are Ed25519 and are always verified by the strict rules of spec/README.md (CNV-10 to
+//! CNV-16). This crate never seals or opens a message and has no dependency that could, so relays
+//! can depend on it. It never reads a clock, generates randomness or touches a file: the caller
+//! supplies seeds and times.
 //!
-//! - [`IdentitySecret`], [`MailboxSecret`], [`RelaySecret`]: the keys of a person
-//!   and of a relay
-//! - [`identity_from_bytes`], [`mailbox_from_bytes`], [`relay_from_bytes`]: bytes
-//!   from outside become keys that were checked
-//! - [`message`], [`link_auth`], [`mailbox_proof`], [`mailbox_owner`]: what is
-//!   signed, one module for each label
-//! - [`relay_proof`]: what relays and their clients sign (spec/relay.md)
-//! - [`invite`], [`card`], [`name`], [`relay`]: what people pass on
-//! - [`acquaintance`]: by what contacts recognise each other before either says who it is
-//! - [`recovery`]: what is on paper for the day on which a key is lost or stolen
+//! - [`IdentitySecret`], [`MailboxSecret`], [`RelaySecret`]: secret keys of users and relays
+//! - [`identity_from_bytes`], [`mailbox_from_bytes`], [`relay_from_bytes`]: validation of untrusted
+//!   public keys
+//! - [`message`], [`link_auth`], [`mailbox_proof`], [`mailbox_owner`]: signatures, one module per
+//!   label
+//! - [`relay_proof`]: signatures of relays and their clients (spec/relay.md)
+//! - [`invite`], [`card`], [`name`], [`relay`]: data that users share
+//! - [`acquaintance`]: tags by which contacts recognise each other before revealing their
+//!   identities
+//! - [`recovery`]: the recovery code for a lost or stolen key
 //! - [`stamp`](fn@stamp), [`safety_number`](fn@safety_number)
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]

@@ -1,12 +1,12 @@
-//! The proof that the other end of a link is a person.
+//! Authentication of a link's peer by its identity key.
 //!
 //! ```text
 //! Sign(identity, SIGN_LINK_AUTH ‖ role u8 ‖ identity 32 ‖ device_id 8 ‖ instance_id 16
 //!   ‖ bytes16(initiator payload) ‖ bytes16(responder payload) ‖ handshake_hash 64)
 //! ```
 //!
-//! The payloads are those of the two handshake messages as they were sent, so
-//! that neither list of versions can be changed under way.
+//! The payloads are those of the two handshake messages exactly as sent, so neither version list
+//! can be modified in transit.
 
 use tortalk_model::bytes::Writer;
 use tortalk_model::hash::label::SIGN_LINK_AUTH;
@@ -14,17 +14,17 @@ use tortalk_model::{DeviceId, IdentityKey, InstanceId};
 
 use crate::{IdentitySecret, Signature, SignatureError, crypto};
 
-/// Which end of a link.
+/// A peer's role on a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
-    /// Dialled.
+    /// The peer that dialled.
     Initiator,
-    /// Was dialled.
+    /// The peer that accepted.
     Responder,
 }
 
 impl Role {
-    /// The byte that stands for it in what is signed.
+    /// Returns the role's encoding in signed data.
     pub const fn to_byte(self) -> u8 {
         match self {
             Self::Initiator => 0,
@@ -32,7 +32,7 @@ impl Role {
         }
     }
 
-    /// The other end.
+    /// Returns the opposite role.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -42,35 +42,35 @@ impl Role {
     }
 }
 
-/// What both ends of a link saw of its handshake.
+/// The handshake transcript, shared by both peers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LinkTranscript<'a> {
     /// The payload of the first handshake message, at most 65,535 bytes.
     pub initiator_payload: &'a [u8],
     /// The payload of the second handshake message, at most 65,535 bytes.
     pub responder_payload: &'a [u8],
-    /// The handshake hash of Noise.
+    /// The Noise handshake hash.
     pub handshake_hash: &'a [u8; 64],
 }
 
-/// Who an end of a link says that it is.
+/// The identity that a peer claims on a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AuthClaim {
-    /// The person.
+    /// The user's identity.
     pub identity: IdentityKey,
-    /// Which of the person's devices.
+    /// The user's device.
     pub device_id: DeviceId,
-    /// Which start of the node.
+    /// The node's current run.
     pub instance_id: InstanceId,
 }
 
-/// Signs a claim as the end of a link that has `role`.
+/// Signs a claim as the peer with `role`.
 ///
-/// `claim.identity` is to be the public half of `secret`; otherwise nobody
-/// accepts the signature.
+/// `claim.identity` must be the public key of `secret`, or the signature will not verify.
 ///
 /// # Panics
-/// When a payload is longer than 65,535 bytes, which no handshake message holds.
+///
+/// If a payload exceeds 65,535 bytes, which no handshake message can hold.
 pub fn sign(
     secret: &IdentitySecret,
     role: Role,
@@ -80,14 +80,16 @@ pub fn sign(
     secret.sign(SIGN_LINK_AUTH, &signed(role, claim, transcript))
 }
 
-/// Checks the claim of the end that has `role`.
+/// Verifies the claim of the peer with `role`.
 ///
 /// # Errors
-/// [`SignatureError`] when `claim.identity` did not sign it for this handshake
-/// and role, or is no valid key.
+///
+/// [`SignatureError`] if `claim.identity` is an invalid key or did not sign the claim for this
+/// handshake and role.
 ///
 /// # Panics
-/// As [`sign`].
+///
+/// See [`sign`].
 pub fn verify(
     role: Role,
     claim: &AuthClaim,

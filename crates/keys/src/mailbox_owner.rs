@@ -1,8 +1,7 @@
-//! A mailbox key's statement of whose it is.
+//! Mailbox ownership signatures.
 //!
-//! `Sign(mailbox, SIGN_MAILBOX_OWNER ‖ identity 32 ‖ kind u8)`. A card carries
-//! one for each mailbox, so that nobody can name somebody else's mailbox as
-//! theirs and draw mail away from it.
+//! `Sign(mailbox, SIGN_MAILBOX_OWNER ‖ identity 32 ‖ kind u8)`. A card carries one per mailbox, so
+//! that an attacker cannot claim another user's mailbox and divert its mail.
 
 use tortalk_model::hash::label::SIGN_MAILBOX_OWNER;
 use tortalk_model::{IdentityKey, MailboxKey};
@@ -10,15 +9,16 @@ use tortalk_model::{IdentityKey, MailboxKey};
 use crate::card::MailboxKind;
 use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
-/// States that `mailbox` belongs to `owner` and is of this kind.
+/// Signs that `mailbox` belongs to `owner` and has this kind.
 pub fn sign(mailbox: &MailboxSecret, owner: &IdentityKey, kind: MailboxKind) -> Signature {
     mailbox.sign(SIGN_MAILBOX_OWNER, &signed(owner, kind))
 }
 
-/// Checks a mailbox key's statement.
+/// Verifies an ownership signature.
 ///
 /// # Errors
-/// [`SignatureError`] when the mailbox key did not make it, or is no valid key.
+///
+/// [`SignatureError`] if the mailbox key is invalid or did not make the signature.
 pub fn verify(
     mailbox: &MailboxKey,
     owner: &IdentityKey,

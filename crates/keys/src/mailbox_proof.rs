@@ -1,8 +1,8 @@
-//! The proof that the other end of a link holds a mailbox key.
+//! Proof that a link's peer holds a mailbox key.
 //!
-//! `Sign(mailbox, SIGN_MAILBOX_PROOF ‖ role u8 ‖ handshake_hash 64)`. The hash
-//! binds the proof to one handshake and the role to one of its ends: it cannot be
-//! shown on another link, nor back to who made it.
+//! `Sign(mailbox, SIGN_MAILBOX_PROOF ‖ role u8 ‖ handshake_hash 64)`. The hash binds the proof to
+//! one handshake and the role to one side, so it cannot be replayed on another link or reflected to
+//! its signer.
 
 use tortalk_model::MailboxKey;
 use tortalk_model::hash::label::SIGN_MAILBOX_PROOF;
@@ -10,16 +10,16 @@ use tortalk_model::hash::label::SIGN_MAILBOX_PROOF;
 use crate::link_auth::Role;
 use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
-/// Proves the mailbox key as the end of a link that has `role`.
+/// Proves possession of the mailbox key as the peer with `role`.
 pub fn sign(mailbox: &MailboxSecret, role: Role, handshake_hash: &[u8; 64]) -> Signature {
     mailbox.sign(SIGN_MAILBOX_PROOF, &signed(role, handshake_hash))
 }
 
-/// Checks a proof that the end with `role` showed.
+/// Verifies a proof from the peer with `role`.
 ///
 /// # Errors
-/// [`SignatureError`] when the mailbox key did not make it for this handshake
-/// and role, or is no valid key.
+///
+/// [`SignatureError`] if the mailbox key is invalid or did not sign for this handshake and role.
 pub fn verify(
     mailbox: &MailboxKey,
     role: Role,

@@ -1,7 +1,6 @@
-//! The signature of a message: an identity over the message's signed bytes.
+//! Message signatures, made with the sender's identity key.
 //!
-//! `Sign(identity, SIGN_MESSAGE ‖ signed)`. What `signed` is made of is drawn in
-//! spec/seal.md.
+//! `Sign(identity, SIGN_MESSAGE ‖ signed)`. The layout of `signed` is specified in spec/seal.md.
 
 use tortalk_model::IdentityKey;
 use tortalk_model::hash::label::SIGN_MESSAGE;
@@ -13,10 +12,11 @@ pub fn sign(sender: &IdentitySecret, signed: &[u8]) -> Signature {
     sender.sign(SIGN_MESSAGE, signed)
 }
 
-/// Checks that `sender` signed `signed`.
+/// Verifies that `sender` signed `signed`.
 ///
 /// # Errors
-/// [`SignatureError`] when it did not, or when `sender` is no valid key.
+///
+/// [`SignatureError`] if the signature or the key `sender` is invalid.
 pub fn verify(
     sender: &IdentityKey,
     signed: &[u8],

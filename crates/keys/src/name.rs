@@ -1,8 +1,8 @@
-//! What a person may call themselves in a card.
+//! Validation of user names.
 
 use tortalk_model::limits::NAME_BYTES_MAX;
 
-/// Why text is no name.
+/// Error from validating a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NameError {
@@ -12,27 +12,27 @@ pub enum NameError {
     /// Bytes that are not UTF-8 (IDN-35).
     #[error("the name is not valid UTF-8")]
     NotUtf8,
-    /// A character that is invisible or moves others (IDN-36).
+    /// An invisible or layout-changing character (IDN-36).
     #[error("the name contains U+{:04X}, an invisible or text-reordering \
              character", u32::from(*.0))]
     Forbidden(char),
 }
 
-/// Checks a name that a person gives to themselves or to somebody: at most 64 bytes, no
-/// character that hides, breaks the line or changes the direction of writing. It may be
-/// empty.
+/// Validates a user's own name or a name assigned to a contact. It may be empty, must fit in 64
+/// bytes, and must not contain invisible, line-breaking or bidi control characters.
 ///
-/// What is not seen and gives letters beside it their look is fine there: joiners in Persian
-/// and Malayalam, in a family of emoji. Elsewhere it would only hide.
+/// Invisible characters are allowed only where they shape adjacent characters, such as joiners in
+/// Persian, Malayalam or a family emoji.
 ///
 /// # Errors
+///
 /// The first of [`NameError::TooLong`] and [`NameError::Forbidden`] that applies.
 pub fn check(name: &str) -> Result<(), NameError> {
     // req: IDN-34
     if name.len() > NAME_BYTES_MAX {
         return Err(NameError::TooLong(name.len()));
     }
-    // The selector for the coloured form of an emoji belongs to the emoji.
+    // The emoji presentation selector counts as part of the emoji.
     let all: Vec<char> = name.chars().filter(|character| *character != '\u{fe0f}').collect();
     for (at, &character) in all.iter().enumerate() {
         let before = at.checked_sub(1).map(|before| all[before]);
@@ -43,7 +43,7 @@ pub fn check(name: &str) -> Result<(), NameError> {
     Ok(())
 }
 
-/// Checks a name as it stands in the field of a card, where no character of the list may be.
+/// Validates a card's `name` field, which allows no invisible characters at all.
 pub(crate) fn check_field(name: &str) -> Result<(), NameError> {
     for character in name.chars() {
         // req: IDN-36
@@ -54,12 +54,12 @@ pub(crate) fn check_field(name: &str) -> Result<(), NameError> {
     Ok(())
 }
 
-/// A name without what gives its letters their look: so it stands in the field of a card.
+/// Strips invisible shaping characters, giving the value of a card's `name` field.
 pub(crate) fn field_of(name: &str) -> String {
     name.chars().filter(|character| is_seen(*character)).collect()
 }
 
-/// Whether an unseen character gives the one before it another look, by the table of
+/// Returns true if an invisible character shapes the preceding one, per the table in
 /// spec/identity.md, section 6.6.
 fn shapes(before: Option<char>, character: char, after: Option<char>) -> bool {
     let Some(before) = before else { return false };
@@ -72,7 +72,7 @@ fn shapes(before: Option<char>, character: char, after: Option<char>) -> bool {
     }
 }
 
-/// Scripts whose letters take their form from their neighbours.
+/// Returns true for scripts in which a letter's form depends on its neighbours.
 const fn is_joined(character: char) -> bool {
     matches!(character,
         '\u{600}'..='\u{dff}' | '\u{f00}'..='\u{109f}' | '\u{1700}'..='\u{18af}'
@@ -90,8 +90,8 @@ const fn is_ideograph(character: char) -> bool {
         '\u{3400}'..='\u{9fff}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
 }
 
-/// Whether a character may stand in the field of a card: it is not one of those that
-/// spec/identity.md lists.
+/// Returns true if a card's `name` field may contain `character`, that is, if spec/identity.md does
+/// not list it.
 const fn is_seen(character: char) -> bool {
     !matches!(
         character,
@@ -107,7 +107,7 @@ const fn is_seen(character: char) -> bool {
             | '\u{2028}'..='\u{202e}' // line and paragraph ends, embedding, override
             | '\u{2060}'..='\u{206f}' // invisible operators, isolates, shaping
             | '\u{3164}' // Hangul filler
-            | '\u{fe00}'..='\u{fe0e}' // variation selectors but the one of emoji
+            | '\u{fe00}'..='\u{fe0e}' // variation selectors except emoji
             | '\u{feff}' // byte order mark
             | '\u{ffa0}' // Hangul filler
             | '\u{fff0}'..='\u{fffb}' // annotation
@@ -135,7 +135,7 @@ mod tests {
             let name = format!("A{forbidden}b");
             assert_eq!(check(&name), Err(NameError::Forbidden(forbidden)), "{name:?}");
         }
-        // What gives letters their look stands where it does, and nowhere else.
+        // Shaping characters are allowed only where they affect rendering.
         for name in [
             "علی\u{200c}رضا",
             "നിള\u{d4d}\u{200d}",

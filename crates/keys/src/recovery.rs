@@ -1,9 +1,9 @@
-//! What somebody has on paper for the day on which their key is lost or stolen
-//! (spec/identity.md, section 7).
+//! Recovery from a lost or stolen identity key (spec/identity.md, section 7).
 //!
-//! A [`Code`] stands for a recovery key. The profile keeps the hash of its public half, and cards
-//! show that; the key itself is there only while somebody types the code. With it a
-//! [`Statement`] is signed: which identity takes an earlier one's place, or that there is none.
+//! A recovery key is derived from the [`Code`] on the recovery sheet. The profile stores only the
+//! hash of the public key, which cards publish; the key itself exists only while the user enters
+//! the code. It signs a [`Statement`] that either names an identity's successor or revokes the
+//! identity.
 
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::hash::{self, label};
@@ -17,74 +17,75 @@ mod code;
 pub use code::{Code, CodeError};
 
 const LAYOUT: u8 = 1;
-/// Stands where an identity would.
+/// Placeholder for an absent successor.
 const NOBODY: [u8; 32] = [0; 32];
 
-/// What contacts know of a recovery key before it is used.
+/// Computes the hash by which contacts know a recovery key before it is used.
 pub fn hash_of(key: &RecoveryKey) -> RecoveryHash {
     RecoveryHash::from_bytes(hash::labelled(label::RECOVERY_HASH, &[key.as_bytes()]))
 }
 
-/// Who takes the place of an identity.
+/// The successor of an identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Heir {
-    /// The identity from now on.
+    /// The new identity.
     pub identity: IdentityKey,
-    /// The hash of its own recovery key.
+    /// The hash of the new identity's recovery key.
     pub recovery: RecoveryHash,
 }
 
-/// What a recovery key says of the identity that it was made for.
+/// A succession or revocation statement, signed by an identity's recovery key.
 ///
 /// ```text
 /// layout u8 = 1 ‖ identity 32 ‖ heir 32 ‖ heir's recovery hash 32 ‖ recovery key 32
 ///   ‖ signature 64 over SIGN_RECOVERY and all before
 /// ```
 ///
-/// Heir and hash are zeros where there is none.
+/// In a revocation, the successor (`heir`) and its hash are zero.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Statement {
-    /// The identity that is nobody's any more.
+    /// The identity being retired.
     pub identity: IdentityKey,
-    /// Who takes its place; nobody, where it is only given up.
+    /// The successor, or `None` for a revocation.
     pub heir: Option<Heir>,
-    /// Who says so.
+    /// The recovery key that signed the statement.
     key: RecoveryKey,
     signature: Signature,
 }
 
-/// Why bytes are no statement.
+/// Error from parsing a statement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StatementError {
-    /// The bytes are not the layout.
+    /// The bytes do not match the layout.
     #[error("malformed statement: {0}")]
     Layout(#[from] LayoutError),
-    /// A layout number that this version does not know.
+    /// The layout number is unknown to this version.
     #[error("unknown statement layout {0}")]
     UnknownLayout(u8),
-    /// An identity in it is none.
+    /// An identity key is invalid.
     #[error("invalid identity in the statement: {0}")]
     Key(#[from] KeyError),
-    /// An identity cannot take its own place.
+    /// The identity is named as its own successor.
     #[error("the statement names an identity as its own successor")]
     Itself,
-    /// A recovery hash, and nobody whose it is.
+    /// There is a recovery hash but no successor.
     #[error("the statement has a recovery hash but no successor")]
     HashOfNobody,
 }
 
 impl Statement {
-    /// Says with the recovery key of `identity` what becomes of it.
+    /// Signs a statement about `identity` with its recovery key.
     pub fn sign(secret: &RecoverySecret, identity: IdentityKey, heir: Option<Heir>) -> Self {
         let key = secret.public();
         let signature = secret.sign(label::SIGN_RECOVERY, &signed(&identity, heir, &key));
         Self { identity, heir, key, signature }
     }
 
-    /// Reads one. Whether it holds is another question.
+    /// Parses a statement without verifying its signature.
     ///
     /// # Errors
+    ///
     /// See [`StatementError`].
     pub fn parse(bytes: &[u8]) -> Result<Self, StatementError> {
         let mut reader = Reader::new(bytes);
@@ -119,16 +120,16 @@ impl Statement {
         Ok(Self { identity, heir, key: RecoveryKey::from_bytes(key), signature })
     }
 
-    /// The bytes that [`Self::parse`] reads.
+    /// Encodes the statement for [`Self::parse`].
     pub fn to_bytes(&self) -> [u8; STATEMENT_BYTES] {
         let signed = signed(&self.identity, self.heir, &self.key);
         let bytes = [&signed[..], self.signature.as_bytes()].concat();
         bytes.try_into().expect("all fields have a fixed length")
     }
 
-    /// Whether it was said by the key with this hash.
+    /// Returns true if the statement is signed by the recovery key with this hash.
     pub fn holds(&self, recovery: &RecoveryHash) -> bool {
-        // First what costs nothing: anybody can show statements.
+        // Do the cheap check first, since anyone can present statements.
         // req: IDN-58
         if hash_of(&self.key) != *recovery {
             return false;

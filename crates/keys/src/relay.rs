@@ -1,4 +1,4 @@
-//! Addresses of relays and onion services, as invites and cards carry them.
+//! Addresses of relays and onion services, as encoded in invites and cards.
 //!
 //! ```text
 //! kind u8 (1 = host name or IP text, 2 = onion v3) ‖ address bytes8 ‖ port u16 ‖ relay_key 32
@@ -19,18 +19,17 @@ pub use authority::Authority;
 const KIND_NAME: u8 = 1;
 const KIND_ONION: u8 = 2;
 
-/// Why bytes or values are no relay's address.
+/// Error from parsing or building a relay address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum RelayError {
-    /// The bytes are not the layout.
+    /// The bytes do not match the layout.
     #[error("{0}")]
     Layout(#[from] LayoutError),
-    /// A kind of address that this version does not know (IDN-21).
+    /// The address kind is unknown to this version (IDN-21).
     #[error("unknown relay address kind {0}")]
     UnknownKind(u8),
-    /// A host that is empty or has other bytes than names and IP addresses have
-    /// (IDN-22).
+    /// The host is empty or has bytes not allowed in host names or IP addresses (IDN-22).
     #[error("malformed relay host name")]
     Host,
     /// An onion name written as a host name (IDN-23).
@@ -42,12 +41,12 @@ pub enum RelayError {
     /// Port 0 (IDN-25).
     #[error("a relay's port is 0")]
     Port,
-    /// The relay key is no key (IDN-01).
+    /// The relay key is invalid (IDN-01).
     #[error("invalid relay key: {0}")]
     Key(#[from] KeyError),
 }
 
-/// Where a relay is found.
+/// A relay's host.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelayHost {
     /// A host name or the text of an IP address (IPv6 without brackets): 1 to 64
@@ -57,7 +56,7 @@ pub enum RelayHost {
     Onion([u8; 32]),
 }
 
-/// A relay: where it is and the key that it proves.
+/// A relay's network address and public key.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RelayAddress {
     host: RelayHost,
@@ -66,11 +65,12 @@ pub struct RelayAddress {
 }
 
 impl RelayAddress {
-    /// Checks an address. Upper-case letters of a host name become lower-case.
+    /// Validates an address and lowercases its host name.
     ///
     /// # Errors
-    /// [`RelayError`] when the host or the port is not well-formed. The key is
-    /// not checked: it comes from [`relay_from_bytes`].
+    ///
+    /// [`RelayError`] if the host or port is malformed. The key is not checked; it comes from
+    /// [`relay_from_bytes`].
     pub fn new(host: RelayHost, port: u16, key: RelayKey) -> Result<Self, RelayError> {
         let host = match host {
             RelayHost::Name(name) => {
@@ -84,29 +84,30 @@ impl RelayAddress {
         Ok(Self { host, port, key })
     }
 
-    /// Where it is.
+    /// Returns the host.
     pub const fn host(&self) -> &RelayHost {
         &self.host
     }
 
-    /// Its TCP port, never 0.
+    /// Returns the TCP port, which is never 0.
     pub const fn port(&self) -> u16 {
         self.port
     }
 
-    /// The key that it proves on every connection.
+    /// Returns the key with which the relay authenticates every connection.
     pub const fn key(&self) -> RelayKey {
         self.key
     }
 
-    /// What is dialled: the address without the key.
+    /// Returns the address to dial, without the key.
     pub fn authority(&self) -> Authority {
         Authority::of_address(self)
     }
 
-    /// Reads the bytes of [`RelayAddress::to_bytes`].
+    /// Parses the output of [`RelayAddress::to_bytes`].
     ///
     /// # Errors
+    ///
     /// [`RelayError`], in the checking order of spec/identity.md.
     pub fn parse(bytes: &[u8]) -> Result<Self, RelayError> {
         let mut reader = Reader::new(bytes);
@@ -115,13 +116,13 @@ impl RelayAddress {
         Ok(address)
     }
 
-    /// The address as invites and cards have it: kind, address, port, key; at most
-    /// 36 bytes more than the host has.
+    /// Encodes kind, host, port and key as in invites and cards. At most 36 bytes longer than the
+    /// host.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.write(Writer::new()).into_vec()
     }
 
-    /// Takes an address off the front of a layout.
+    /// Reads an address from `reader`.
     pub(crate) fn read(reader: &mut Reader<'_>) -> Result<Self, RelayError> {
         let kind = read_kind(reader)?;
         let address = reader.bytes8("relay address", RELAY_HOST_BYTES_MAX)?;
@@ -132,7 +133,7 @@ impl RelayAddress {
         Ok(Self { host, port, key: relay_from_bytes(key)? })
     }
 
-    /// Appends the address to a layout.
+    /// Appends the address to `writer`.
     pub(crate) fn write(&self, writer: Writer) -> Writer {
         write_host(&self.host, writer).u16(self.port).raw(self.key.as_bytes())
     }
@@ -172,7 +173,7 @@ fn check_name(name: &[u8]) -> Result<&str, RelayError> {
         return Err(RelayError::Host);
     }
     let dots = name.iter().rev().take_while(|&&byte| byte == b'.').count();
-    // A resolver asked for such a name would tell the network about it.
+    // Resolving an onion name through DNS would leak it to the network.
     // req: IDN-23
     if name[..name.len() - dots].ends_with(b".onion") {
         return Err(RelayError::OnionAsName);
@@ -188,15 +189,15 @@ fn check_port(port: u16) -> Result<(), RelayError> {
     Ok(())
 }
 
-/// Somebody's onion service, and the key with which they open those of others.
+/// A user's onion service, and their client authorisation key for other users' services.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OnionAddress {
     /// The public key of the version 3 onion service.
     pub public: [u8; 32],
     /// Its virtual port, never 0.
     pub port: u16,
-    /// The public half of the card owner's client key (X25519): their contacts let it open
-    /// their own services. Any bytes can stand here; zeros are never given to Tor (TOR-61).
+    /// The card owner's public X25519 client key, which their contacts authorise for their own
+    /// services. Any bytes are allowed, but an all-zero key is never passed to Tor (TOR-61).
     pub client_auth: [u8; 32],
 }
 

@@ -1,17 +1,16 @@
-//! The number that two people compare to know that nobody stands between them.
+//! Safety numbers, which two users compare to rule out a man in the middle.
 
 use core::fmt::Write as _;
 
 use tortalk_model::IdentityKey;
 use tortalk_model::hash::{self, label};
 
-/// The safety number of two identities: 12 groups of 5 decimal digits with a
-/// space between, the same whichever comes first (IDN-10).
+/// Computes the safety number of two identities: 12 space-separated groups of 5 decimal digits,
+/// independent of argument order (IDN-10).
 ///
-/// With `low` and `high` the two keys in the order of their bytes,
-/// `h = H(0x00 ‖ low ‖ high) ‖ H(0x01 ‖ low ‖ high)` where `H` is BLAKE2b-256
-/// under the label SAFETY_NUMBER; group `i` is the 40-bit big-endian number at
-/// `h[5·i]`, modulo 100,000.
+/// With `low` and `high` the two keys in byte order,
+/// `h = H(0x00 ‖ low ‖ high) ‖ H(0x01 ‖ low ‖ high)`, where `H` is BLAKE2b-256 with the label
+/// SAFETY_NUMBER. Group `i` is the 40-bit big-endian number at `h[5·i]`, modulo 100,000.
 pub fn safety_number(a: &IdentityKey, b: &IdentityKey) -> String {
     // req: IDN-10
     let (low, high) = if a <= b { (a, b) } else { (b, a) };

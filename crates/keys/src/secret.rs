@@ -1,4 +1,4 @@
-//! The secret half of keys.
+//! Secret signing keys.
 
 use core::fmt;
 
@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 
 use crate::{Signature, crypto};
 
-/// Defines a secret key whose public half is `$public`.
+/// Defines a secret key type whose public key type is `$public`.
 macro_rules! secret_key {
     ($(#[$doc:meta])* $name:ident, $public:ident) => {
         $(#[$doc])*
@@ -18,23 +18,23 @@ macro_rules! secret_key {
         pub struct $name(SigningKey);
 
         impl $name {
-            /// The key of a seed: 32 bytes of randomness, the secret key of RFC
-            /// 8032 section 5.1.5.
+            /// Derives the key from a random 32-byte seed (the secret key of RFC 8032 section
+            /// 5.1.5).
             pub fn from_seed(seed: [u8; 32]) -> Self {
                 Self(SigningKey::from_bytes(&seed))
             }
 
-            /// The seed, for storing it.
+            /// Returns the seed, for storage.
             pub fn seed(&self) -> &[u8; 32] {
                 self.0.as_bytes()
             }
 
-            /// The public half.
+            /// Returns the public key.
             pub fn public(&self) -> $public {
                 $public::from_bytes(self.0.verifying_key().to_bytes())
             }
 
-            /// Signs a label and what follows it.
+            /// Signs `label` followed by `bytes`.
             pub(crate) fn sign(&self, label: &[u8], bytes: &[u8]) -> Signature {
                 crypto::sign(&self.0, label, bytes)
             }
@@ -49,12 +49,12 @@ macro_rules! secret_key {
 }
 
 secret_key!(
-    /// The secret half of an identity: whoever has it is the person.
+    /// A secret identity key. Anyone who holds it can act as the user.
     IdentitySecret, IdentityKey
 );
 
 impl IdentitySecret {
-    /// X25519 with somebody's identity key, both taken to the other form of the curve.
+    /// Performs X25519 with another identity key, converting both keys to Montgomery form.
     pub(crate) fn agree(&self, other: &VerifyingKey) -> Zeroizing<[u8; 32]> {
         let secret = Zeroizing::new(self.0.to_scalar_bytes());
         Zeroizing::new(other.to_montgomery().mul_clamped(*secret).to_bytes())
@@ -62,16 +62,15 @@ impl IdentitySecret {
 }
 
 secret_key!(
-    /// The secret half of a mailbox.
+    /// A secret mailbox key.
     MailboxSecret, MailboxKey
 );
 secret_key!(
-    /// The secret half of a relay's key.
+    /// A relay's secret key.
     RelaySecret, RelayKey
 );
 secret_key!(
-    /// The secret half of a recovery key: made of the code on the paper when it is needed, and
-    /// kept nowhere.
+    /// A secret recovery key. Derived from the recovery code on demand and never stored.
     RecoverySecret, RecoveryKey
 );
 

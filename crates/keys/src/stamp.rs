@@ -1,4 +1,4 @@
-//! The stamp: what shows a relay that a contact sent an envelope.
+//! Stamps, which prove to a relay that an envelope came from a contact.
 
 use subtle::ConstantTimeEq;
 use tortalk_model::EnvelopeId;
@@ -7,19 +7,17 @@ use tortalk_model::hash::{self, label};
 /// Length of a stamp of version 1.
 pub const STAMP_BYTES: usize = 16;
 
-/// The stamp of an envelope: the first 16 bytes of
-/// keyed BLAKE2b-256(deposit_key, STAMP ‖ envelope_id) (IDN-07).
+/// Computes an envelope's stamp: the first 16 bytes of keyed BLAKE2b-256(deposit_key, STAMP ‖
+/// envelope_id) (IDN-07).
 ///
-/// A carrier who sees it can use it for nothing else, because the id is the hash
-/// of the envelope that it stands beside.
+/// A carrier cannot reuse a stamp, because the id is the hash of the envelope it accompanies.
 pub fn stamp(deposit_key: &[u8; 32], envelope: &EnvelopeId) -> [u8; STAMP_BYTES] {
     // req: IDN-07
     let hash = hash::keyed(deposit_key, label::STAMP, &[envelope.as_bytes()]);
     *hash.first_chunk().expect("16 bytes of 32")
 }
 
-/// Whether `found` is the stamp of an envelope, in a time that does not depend
-/// on where it differs (IDN-08, IDN-09).
+/// Checks in constant time that `found` is the envelope's stamp (IDN-08, IDN-09).
 pub fn stamp_matches(deposit_key: &[u8; 32], envelope: &EnvelopeId, found: &[u8]) -> bool {
     // req: IDN-08, IDN-09
     bool::from(stamp(deposit_key, envelope).ct_eq(found))

@@ -1,4 +1,4 @@
-//! What holds of relays' addresses, and of whatever is signed for links and relays.
+//! Property tests for relay addresses and for link and relay signatures.
 
 use proptest::prelude::*;
 use tortalk_keys::link_auth::{self, AuthClaim, LinkTranscript, Role};
@@ -20,7 +20,7 @@ fn address() -> impl Strategy<Value = RelayAddress> {
         .prop_filter_map("no name of a host", Result::ok)
 }
 
-/// One place of `bytes`, changed.
+/// Returns `bytes` with one byte changed.
 fn changed(bytes: &[u8], at: prop::sample::Index, by: u8) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
     let at = at.index(bytes.len());
@@ -49,7 +49,7 @@ proptest! {
         }
     }
 
-    /// Whatever is said, the signature is good for that and for nothing else.
+    /// A signature is valid for exactly the claim it was made for.
     #[test]
     fn a_link_is_proved_for_itself_alone(
         seed: [u8; 32],
@@ -77,7 +77,7 @@ proptest! {
         prop_assert!(!verify(Role::Responder, &hash));
         let other: [u8; 64] = changed(&hash, at, by).try_into().expect("64 bytes");
         prop_assert!(!verify(Role::Initiator, &other));
-        // What ends one payload cannot begin the next.
+        // Bytes cannot be shifted from one payload to the next.
         let joined = [initiator_payload, responder_payload].concat();
         let shifted = LinkTranscript {
             initiator_payload: &joined,

@@ -1,4 +1,4 @@
-//! The vectors of spec/identity.md: `UPDATE_VECTORS=1` writes them.
+//! Test vectors for spec/identity.md. `UPDATE_VECTORS=1` regenerates them.
 
 #[path = "support/edge.rs"]
 mod edge;

@@ -1,4 +1,4 @@
-//! `Auth`: the first record of each end, and the proof of who is there.
+//! The `Auth` frame, the first record in each direction, which authenticates its sender.
 
 use std::sync::Arc;
 
@@ -11,31 +11,31 @@ use tortalk_wire::{Auth, Frame, FrameDecoder, FrameType};
 use crate::error::{LinkError, PeerFault};
 use crate::session::Session;
 
-/// Who this node is on its links.
+/// This node's identity on its links.
 #[derive(Debug, Clone)]
 pub struct LinkSelf {
-    /// The person.
+    /// The user's secret identity key.
     pub identity: Arc<IdentitySecret>,
-    /// Which of the person's devices.
+    /// The user's device.
     pub device_id: DeviceId,
-    /// Which start of this node.
+    /// This node's current run.
     pub instance_id: InstanceId,
 }
 
-/// Who the other end proved to be.
+/// The authenticated identity of the peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerAuth {
-    /// The person; a checked key whose signature was verified.
+    /// The peer's identity key, validated and with its signature verified.
     pub identity: IdentityKey,
-    /// Which of the person's devices.
+    /// The user's device.
     pub device_id: DeviceId,
-    /// Which start of that node.
+    /// The peer node's current run.
     pub instance_id: InstanceId,
     /// The protocol version of this link.
     pub version: u16,
 }
 
-/// Our `Auth`, alone in its record.
+/// Writes our `Auth` frame in a record of its own.
 // req: LNK-02, LNK-08
 pub(crate) fn write(me: &LinkSelf, role: Role, session: &mut Session, out: &mut Vec<u8>) {
     let claim = AuthClaim {
@@ -55,11 +55,12 @@ pub(crate) fn write(me: &LinkSelf, role: Role, session: &mut Session, out: &mut 
     session.cipher.write(&auth.encode(), out);
 }
 
-/// What the first record of the peer proves.
+/// Authenticates the peer from its first record.
 ///
 /// # Errors
-/// In checking order: not exactly one `Auth` frame, an identity that is no key,
-/// a signature that does not hold, another version, this very node.
+///
+/// In the order checked: the record is not exactly one `Auth` frame, the identity key is invalid,
+/// the signature is invalid, the version differs, or the peer is this node.
 pub(crate) fn verify(
     me: &LinkSelf,
     role: Role,
@@ -107,7 +108,7 @@ pub(crate) fn verify(
     })
 }
 
-/// Whether type and length say that these bytes are one `Auth` and nothing else.
+/// Returns true if the frame header shows that `plain` is exactly one `Auth` frame.
 fn is_one_auth(plain: &[u8]) -> bool {
     let Some(([a, b, c, d, e, f], body)) = plain.split_first_chunk() else { return false };
     let length = u32::from_be_bytes([*a, *b, *c, *d]) as usize;

@@ -11,10 +11,10 @@ use crate::crypto::share_of;
 use crate::resolver::Resolver;
 use crate::session::Cipher;
 
-/// The protocol name of Noise.
+/// The Noise protocol name.
 const NOISE: &str = "Noise_NN_25519_ChaChaPoly_BLAKE2b";
 
-/// The handshake failed; why is nobody's business.
+/// A handshake failure, deliberately opaque.
 #[derive(Debug)]
 pub(crate) struct Failed;
 
@@ -41,15 +41,16 @@ impl Handshake {
         Self { state: state.expect("the resolver has what the name asks for"), ephemeral }
     }
 
-    /// Our share, also before it is written.
+    /// Returns our ephemeral key share, even before it is sent.
     pub(crate) fn share(&self) -> [u8; 32] {
         share_of(&self.ephemeral)
     }
 
-    /// Our message, with `length u16` in front.
+    /// Returns our handshake message with a `length u16` prefix.
     ///
     /// # Errors
-    /// [`Failed`] when the peer's share is of low order.
+    ///
+    /// [`Failed`] if the peer's share has low order.
     pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, Failed> {
         let mut out = vec![0; 2 + HANDSHAKE_BYTES_MAX];
         let len = self.state.write_message(payload, &mut out[2..]).map_err(|_| Failed)?;
@@ -59,10 +60,11 @@ impl Handshake {
         Ok(out)
     }
 
-    /// The payload of the peer's message.
+    /// Processes the peer's handshake message and returns its payload.
     ///
     /// # Errors
-    /// [`Failed`] for everything that is not the message of an honest peer.
+    ///
+    /// [`Failed`] for any message that an honest peer would not send.
     pub(crate) fn read(&mut self, message: &[u8]) -> Result<Vec<u8>, Failed> {
         let share = message.first_chunk::<32>().ok_or(Failed)?;
         // req: LNK-17
@@ -76,7 +78,7 @@ impl Handshake {
         Ok(payload)
     }
 
-    /// The record ciphers and the handshake hash, after both messages.
+    /// Returns the record ciphers and the handshake hash. Call after both messages.
     pub(crate) fn finish(self) -> (Cipher, [u8; 64]) {
         let hash = self.state.get_handshake_hash().try_into().expect("BLAKE2b gives 64 bytes");
         let transport = self.state.into_transport_mode().expect("both messages are through");
@@ -84,8 +86,7 @@ impl Handshake {
     }
 }
 
-/// Whether a share is the encoding that X25519 itself would give: little-endian
-/// and below 2^255 − 19.
+/// Returns true if `share` is a canonical X25519 encoding: little-endian and below 2^255 − 19.
 fn is_canonical(share: &[u8; 32]) -> bool {
     let [low, middle @ .., high] = share;
     *high < 0x7f || (*high == 0x7f && (middle.iter().any(|&b| b != 0xff) || *low < 0xed))

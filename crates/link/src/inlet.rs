@@ -1,21 +1,20 @@
-//! Cutting the TCP stream into messages: `length u16 ‖ message`.
+//! Splits the TCP stream into length-prefixed messages: `length u16 ‖ message`.
 
-/// Collects the message that is arriving. It holds at most one, and allocates
-/// only for bytes that have come.
+/// Buffer for the incoming message. Holds at most one, and allocates only for bytes received.
 #[derive(Default)]
 pub(crate) struct Inlet {
     partial: Vec<u8>,
 }
 
 impl Inlet {
-    /// The length that the next message announces, as soon as it is known.
+    /// Returns the next message's length once its prefix has arrived.
     pub(crate) fn length(&mut self, input: &mut &[u8]) -> Option<usize> {
         self.fill(2, input);
         let length = *self.partial.first_chunk::<2>()?;
         Some(u16::from_be_bytes(length).into())
     }
 
-    /// The next message, as soon as all its `length` bytes are there.
+    /// Returns the next message once all `length` bytes have arrived.
     pub(crate) fn message(&mut self, length: usize, input: &mut &[u8]) -> Option<Vec<u8>> {
         self.fill(2 + length, input);
         if self.partial.len() < 2 + length {

@@ -1,18 +1,15 @@
-//! One authenticated encrypted link as a machine without sockets
-//! (spec/link.md).
+//! A sans-IO state machine for one authenticated, encrypted link (spec/link.md).
 //!
-//! A [`Link`] is one end of one TCP connection. It is given the bytes that came,
-//! the time, and frames to send; it says which bytes to write, which frames
-//! came, and when it wants to be asked again. It runs the Noise handshake,
-//! agrees on a version, proves both identities, cuts and encrypts records, and
-//! keeps the link alive.
+//! A [`Link`] is one end of a TCP connection. Its inputs are received bytes, the time and frames to
+//! send. Its outputs are bytes to write, received frames and its next deadline. It runs the Noise
+//! handshake, negotiates a version, authenticates both peers, splits and encrypts records, and
+//! sends keepalives.
 //!
-//! [`x25519_public`] is for keys of the same kind that others than links use: a node's
-//! client key for onion services.
+//! [`x25519_public`] exposes X25519 for a use outside links: a node's client key for onion
+//! services.
 //!
-//! It never opens a socket, reads a clock, draws randomness of its own or
-//! decides whom to talk to: the policy is the caller's, who calls
-//! [`Link::admit`] or closes the connection.
+//! The crate never opens a socket, reads a clock, generates its own randomness or decides whom to
+//! talk to. The caller applies that policy by calling [`Link::admit`] or closing the connection.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! The machine of one link.
+//! The state machine of one link.
 
 use core::fmt;
 use core::time::Duration;
@@ -22,39 +22,38 @@ use crate::session::{Session, TAG, written_len};
 use crate::tags;
 use crate::versions::{self, SUPPORTED_VERSIONS};
 
-/// What a link tells its owner.
+/// An event reported by a link to its owner.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LinkEvent {
-    /// The peer proved who it is. A responder now lets it in with
-    /// [`Link::admit`] or closes; for an initiator the link is up.
+    /// The peer has authenticated. A responder must now call [`Link::admit`] or close. For an
+    /// initiator the link is up.
     Authenticated(PeerAuth),
-    /// A frame of an authenticated peer. `Auth`, `Ping` and `Pong` never come
-    /// here; a `Bye` is the last.
+    /// A frame from the authenticated peer. `Auth`, `Ping` and `Pong` are handled internally. A
+    /// `Bye` is the last event.
     Frame(Frame),
 }
 
-/// One end of one link.
+/// One end of a link.
 ///
-/// The owner writes [`Link::take_output`] to the socket, feeds
-/// [`Link::receive`] with what comes and then drains [`Link::next_event`], and
-/// calls [`Link::tick`] at [`Link::next_deadline`]. It keeps the queue of
-/// frames short by looking at [`Link::output_len`].
+/// The owner writes [`Link::take_output`] to the socket, passes received bytes to [`Link::receive`]
+/// and then drains [`Link::next_event`], and calls [`Link::tick`] at [`Link::next_deadline`]. It
+/// applies backpressure by checking [`Link::output_len`].
 pub struct Link {
     me: LinkSelf,
     role: Role,
     phase: Phase,
-    /// Responder: by what contacts recognise us.
+    /// Responder only: keys for the tags by which contacts recognise us.
     tags: Option<TagKeys>,
-    /// Initiator: to whom alone we say who we are.
+    /// Initiator only: if set, we reveal our identity only to these contacts.
     shown_to: Option<Arc<Acquaintances>>,
     inlet: Inlet,
-    /// Bytes of messages that came while the peer was unauthenticated.
+    /// Bytes received before the peer authenticated.
     unauthenticated: usize,
     /// Messages that are ready for the socket.
     out: Vec<u8>,
-    /// Frames that wait for their record.
+    /// Encoded frames awaiting encryption.
     frames: Vec<u8>,
-    /// The newest ping that has no answer yet (LNK-48).
+    /// Nonce of the newest unanswered ping (LNK-48).
     pong_owed: Option<u64>,
     said_bye: bool,
     events: VecDeque<LinkEvent>,
@@ -64,21 +63,21 @@ pub struct Link {
 }
 
 enum Phase {
-    /// The peer's handshake message is to come.
+    /// Awaiting the peer's handshake message.
     Handshake { state: Box<Handshake>, our_payload: Vec<u8> },
-    /// The peer's `Auth` is to come.
+    /// Awaiting the peer's `Auth`.
     Auth(Box<Session>),
-    /// Responder: the peer is authenticated, the owner's policy is to decide.
+    /// Responder only: the peer is authenticated; awaiting the owner's decision.
     Policy(Box<Session>),
-    /// Both are through.
+    /// Both sides are authenticated.
     Up(Box<Session>),
-    /// Nothing comes in any more.
+    /// No more input is accepted.
     Closed,
 }
 
 struct Timers {
     started: MonoMillis,
-    /// Both are authenticated so long after the start, or the link ends.
+    /// Time allowed for mutual authentication, from the start.
     auth_within: Duration,
     heard: MonoMillis,
     pinged: MonoMillis,
@@ -87,10 +86,10 @@ struct Timers {
 }
 
 impl Link {
-    /// The end that dialled. Its first output is ready at once.
+    /// Creates the dialling side. Its first output is available immediately.
     ///
-    /// Both ends are authenticated `auth_within` from now, or the link ends: 5 s, or 30 s
-    /// over Tor (TOR-51), from when the connection stands.
+    /// The link closes unless both sides authenticate within `auth_within` of the connection being
+    /// established: 5 s, or 30 s over Tor (TOR-51).
     pub fn initiator(
         me: LinkSelf,
         auth_within: Duration,
@@ -104,8 +103,8 @@ impl Link {
         link
     }
 
-    /// The end that was dialled. It is silent until it was spoken to. `auth_within` is as
-    /// for [`Link::initiator`].
+    /// Creates the accepting side, which sends nothing until it has received a message. See
+    /// [`Link::initiator`] for `auth_within`.
     // req: LNK-07, LIM-03
     pub fn responder(
         me: LinkSelf,
@@ -151,48 +150,49 @@ impl Link {
         }
     }
 
-    /// Responder: lets these contacts recognise us before they say who they are. Of many it
-    /// is some, and others on the next link. Call it before anything is received.
+    /// Responder only: sends tags that let `contacts` recognise us before they identify themselves.
+    /// If there are too many, each link gets a different subset. Call before receiving anything.
     #[must_use]
     pub fn known_to(mut self, contacts: &Acquaintances, entropy: &mut dyn Entropy) -> Self {
         self.tags = Some(contacts.draw(entropy));
         self
     }
 
-    /// Initiator: says who we are to these contacts alone. The link ends with
-    /// [`LinkError::Unrecognised`] where none of them shows that it is there.
+    /// Initiator only: reveals our identity only to `contacts`. The link closes with
+    /// [`LinkError::Unrecognised`] if the responder sends no tag from one of them.
     #[must_use]
     pub fn shown_to(mut self, contacts: Arc<Acquaintances>) -> Self {
         self.shown_to = Some(contacts);
         self
     }
 
-    /// Which end this is.
+    /// Returns this side's role.
     pub const fn role(&self) -> Role {
         self.role
     }
 
-    /// The hash of the handshake, as soon as it is through. Mailbox proofs are
-    /// bound to it (LNK-03).
+    /// Returns the handshake hash once the handshake is complete. Mailbox proofs are bound to it
+    /// (LNK-03).
     pub const fn handshake_hash(&self) -> Option<&[u8; 64]> {
         self.handshake_hash.as_ref()
     }
 
-    /// Who the peer is, as soon as it proved it.
+    /// Returns the peer's identity once it has authenticated.
     pub const fn peer(&self) -> Option<&PeerAuth> {
         self.peer.as_ref()
     }
 
-    /// What happened, oldest first. Events stay when the link ends.
+    /// Returns the oldest pending event. Events remain available after the link closes.
     pub fn next_event(&mut self) -> Option<LinkEvent> {
         self.events.pop_front()
     }
 
-    /// Takes bytes of the TCP stream, cut anywhere.
+    /// Processes bytes from the TCP stream, split at any point.
     ///
     /// # Errors
-    /// [`LinkError`]; the link has ended then. Frames that came before the fault
-    /// are still events.
+    ///
+    /// [`LinkError`], which closes the link. Frames received before the error are still delivered
+    /// as events.
     pub fn receive(&mut self, mut bytes: &[u8], now: MonoMillis) -> Result<(), LinkError> {
         if matches!(self.phase, Phase::Closed) {
             return Err(LinkError::Closed);
@@ -201,8 +201,8 @@ impl Link {
         self.receive_messages(&mut bytes, now).map_err(|error| self.fail(error))
     }
 
-    /// Responder: the owner's policy lets the authenticated peer in. Queues our
-    /// `Auth`; the link is up. Does nothing in any other state.
+    /// Responder only: accepts the authenticated peer and queues our `Auth`, which brings the link
+    /// up. Does nothing in any other state.
     // req: LNK-09
     pub fn admit(&mut self) {
         match core::mem::replace(&mut self.phase, Phase::Closed) {
@@ -214,10 +214,9 @@ impl Link {
         }
     }
 
-    /// Queues a frame. It leaves when both sides are through; small frames share
-    /// a record. After a `Bye`, and on a link that has ended, nothing is queued.
+    /// Queues a frame, to be sent once both sides are authenticated. Small frames share a record.
     ///
-    /// `Auth` is the link's own and is not queued either.
+    /// Does nothing after a `Bye`, on a closed link, or for `Auth`, which the link sends itself.
     pub fn send(&mut self, frame: &Frame) {
         let own = matches!(frame, Frame::Auth(_));
         debug_assert!(!own, "only the link itself may send Auth");
@@ -229,18 +228,18 @@ impl Link {
         self.said_bye = matches!(frame, Frame::Bye(_));
     }
 
-    /// Everything that is ready for the socket.
+    /// Takes all bytes that are ready for the socket.
     pub fn take_output(&mut self) -> Vec<u8> {
         self.encrypt();
         core::mem::take(&mut self.out)
     }
 
-    /// Whether [`Link::take_output`] would give bytes.
+    /// Returns true if [`Link::take_output`] would return any bytes.
     pub fn has_output(&self) -> bool {
         self.output_len() > 0
     }
 
-    /// How many bytes [`Link::take_output`] would give.
+    /// Returns the number of bytes that [`Link::take_output`] would return.
     pub fn output_len(&self) -> usize {
         // req: LNK-10
         if !matches!(self.phase, Phase::Up(_)) {
@@ -250,11 +249,12 @@ impl Link {
         self.out.len() + written_len(self.frames.len() + pong)
     }
 
-    /// Looks at the clock: ends a link that is late or silent, queues a ping.
+    /// Runs the timers: closes the link on an authentication or idle timeout, and queues pings.
     ///
     /// # Errors
-    /// [`LinkError::Timeout`] and [`LinkError::Dead`] end the link.
-    /// [`LinkError::Aged`] does not, and comes once.
+    ///
+    /// [`LinkError::Timeout`] and [`LinkError::Dead`] close the link. [`LinkError::Aged`] does not,
+    /// and is reported once.
     pub fn tick(&mut self, now: MonoMillis) -> Result<(), LinkError> {
         if matches!(self.phase, Phase::Closed) {
             return Ok(());
@@ -281,7 +281,7 @@ impl Link {
         Ok(())
     }
 
-    /// When [`Link::tick`] has something to do; `None` when the link has ended.
+    /// Returns when [`Link::tick`] is next due, or `None` if the link is closed.
     pub fn next_deadline(&self) -> Option<MonoMillis> {
         let timers = &self.timers;
         match self.phase {
@@ -327,7 +327,7 @@ impl Link {
                 Phase::Up(session) => self.on_record(session, &message, now)?,
                 Phase::Policy(_) | Phase::Closed => break,
             }
-            // A Bye came: what follows it is nobody's.
+            // Ignore anything after a `Bye`.
             if matches!(self.phase, Phase::Closed) {
                 break;
             }
@@ -335,7 +335,7 @@ impl Link {
         Ok(())
     }
 
-    /// Judges a message by its length, before its bytes are kept.
+    /// Validates a message's length before buffering its bytes.
     fn check_length(&self, length: usize) -> Result<(), LinkError> {
         let handshake = matches!(self.phase, Phase::Handshake { .. });
         // req: LNK-15
@@ -367,8 +367,8 @@ impl Link {
             let tags = keys.tags([&their_share, &state.share()]);
             our_payload.extend_from_slice(tags.as_flattened());
         }
-        // A responder without a common version answers all the same: its list
-        // tells the initiator what is wrong (LNK-24).
+        // The responder answers even without a common version, so that its list tells the initiator
+        // what went wrong (LNK-24).
         if self.role == Role::Responder {
             self.out = state.write(&our_payload).map_err(|_| LinkError::Handshake)?;
         }
@@ -400,7 +400,7 @@ impl Link {
             handshake_hash,
             decoder: FrameDecoder::new(),
         });
-        // The initiator shows itself first: whoever dials wants something.
+        // The initiator wants the link, so it authenticates first.
         if self.role == Role::Initiator {
             auth::write(&self.me, self.role, &mut session, &mut self.out);
         }
@@ -459,7 +459,7 @@ impl Link {
         result
     }
 
-    /// Ends the link. What the peer may still learn stays in the output.
+    /// Closes the link, keeping only output that the peer is allowed to see.
     fn fail(&mut self, error: LinkError) -> LinkError {
         let told = matches!(error, LinkError::Frame(_) | LinkError::Peer(PeerFault::SecondAuth));
         if told && matches!(self.phase, Phase::Up(_)) {
@@ -475,7 +475,7 @@ impl Link {
         error
     }
 
-    /// Turns the queued frames into records when both sides are through.
+    /// Encrypts the queued frames into records if the link is up.
     fn encrypt(&mut self) {
         let pong = self.pong();
         if let Phase::Up(session) = &mut self.phase {
@@ -488,7 +488,7 @@ impl Link {
         }
     }
 
-    /// The pong that is owed and may still be sent.
+    /// Returns the pending pong, if it can still be sent.
     // req: LNK-47
     fn pong(&self) -> Option<Frame> {
         let nonce = self.pong_owed.filter(|_| !self.said_bye)?;

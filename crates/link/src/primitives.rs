@@ -1,4 +1,4 @@
-//! Key agreement and cipher under Noise.
+//! Key agreement and cipher primitives for Noise.
 
 use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
 use snow::Error;
@@ -6,12 +6,12 @@ use x25519_dalek::{PublicKey, StaticSecret};
 
 use crate::x25519::x25519_public;
 
-/// The share that belongs to an ephemeral key.
+/// Returns the public key share of an ephemeral key.
 pub(crate) fn share_of(ephemeral: &[u8; 32]) -> [u8; 32] {
     x25519_public(ephemeral)
 }
 
-/// The 32 bytes that both ends come to, unless the peer did not contribute to them.
+/// Computes the 32-byte shared secret. Fails if the peer's share is non-contributory.
 pub(crate) fn agree(secret: &StaticSecret, theirs: [u8; 32], out: &mut [u8]) -> Result<(), Error> {
     let shared = secret.diffie_hellman(&PublicKey::from(theirs));
     // req: LNK-18
@@ -22,7 +22,7 @@ pub(crate) fn agree(secret: &StaticSecret, theirs: [u8; 32], out: &mut [u8]) -> 
     Ok(())
 }
 
-/// `out` is as long as the plaintext and a tag.
+/// Encrypts into `out`, which must be as long as the plaintext plus a tag.
 pub(crate) fn encrypt(
     key: &[u8; 32],
     counter: u64,
@@ -34,7 +34,7 @@ pub(crate) fn encrypt(
         .expect("Noise messages are far below the limits of the cipher");
 }
 
-/// `out` is as long as the ciphertext without its tag.
+/// Decrypts into `out`, which must be as long as the ciphertext minus its tag.
 pub(crate) fn decrypt(
     key: &[u8; 32],
     counter: u64,
@@ -46,7 +46,7 @@ pub(crate) fn decrypt(
         .map_err(|_| Error::Decrypt)
 }
 
-/// Four zero bytes and then the counter in little-endian order, as Noise has it.
+/// Builds the Noise nonce: four zero bytes and the little-endian counter.
 fn nonce(counter: u64) -> Nonce {
     let mut nonce = [0; 12];
     nonce[4..].copy_from_slice(&counter.to_le_bytes());

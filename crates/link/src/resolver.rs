@@ -1,7 +1,7 @@
-//! What `snow` is given to work with: X25519, ChaCha20-Poly1305, BLAKE2b.
+//! Crypto resolver for `snow`: X25519, ChaCha20-Poly1305, BLAKE2b.
 //!
-//! It brings its own set only with features that are off here. This one has no
-//! randomness but the 32 bytes that it was handed.
+//! The features for `snow`'s own resolver are disabled. This one's only randomness is the 32 bytes
+//! it is given.
 
 use core::cell::Cell;
 
@@ -17,7 +17,7 @@ use crate::crypto;
 
 const TAG: usize = 16;
 
-/// Resolves the one set of primitives, with one ephemeral key's randomness.
+/// Resolves the fixed set of primitives and holds the randomness for one ephemeral key.
 pub(crate) struct Resolver {
     ephemeral: Zeroizing<[u8; 32]>,
     used: Cell<bool>,
@@ -31,7 +31,7 @@ impl Resolver {
 
 impl CryptoResolver for Resolver {
     fn resolve_rng(&self) -> Option<Box<dyn Random>> {
-        // One generator for one handshake: a second would repeat the key.
+        // One RNG per handshake. A second would reuse the key.
         if self.used.replace(true) {
             return None;
         }
@@ -60,7 +60,7 @@ impl CryptoResolver for Resolver {
     }
 }
 
-/// Gives its 32 bytes once.
+/// An RNG that yields its 32 bytes once.
 struct OneKey(Option<Zeroizing<[u8; 32]>>);
 
 impl Random for OneKey {
@@ -74,7 +74,7 @@ impl Random for OneKey {
     }
 }
 
-/// X25519 (RFC 7748) that refuses an all-zero result.
+/// X25519 (RFC 7748) that rejects an all-zero result.
 struct X25519 {
     secret: StaticSecret,
     public: [u8; 32],
@@ -127,7 +127,7 @@ impl Dh for X25519 {
     }
 }
 
-/// BLAKE2b with 64 bytes, as Noise names it.
+/// BLAKE2b with a 64-byte digest, as Noise specifies.
 struct Blake2b(Blake2b512);
 
 impl Hash for Blake2b {

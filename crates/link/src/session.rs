@@ -1,14 +1,14 @@
-//! What follows the handshake: the records and what both ends know.
+//! Post-handshake session state and record encryption.
 
 use snow::TransportState;
 use tortalk_keys::link_auth::LinkTranscript;
 use tortalk_model::limits::{RECORD_BYTES_MAX, RECORD_PLAINTEXT_BYTES_SENT};
 use tortalk_wire::FrameDecoder;
 
-/// The AEAD tag of a record.
+/// Size of a record's AEAD tag.
 pub(crate) const TAG: usize = 16;
 
-/// What both ends know after the handshake.
+/// State established by the handshake.
 pub(crate) struct Session {
     pub(crate) cipher: Cipher,
     pub(crate) version: u16,
@@ -19,7 +19,7 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    /// What an `Auth` of either end is signed over.
+    /// Returns the transcript that each side's `Auth` signs.
     pub(crate) fn transcript(&self) -> LinkTranscript<'_> {
         LinkTranscript {
             initiator_payload: &self.initiator_payload,
@@ -37,9 +37,9 @@ impl Cipher {
         Self(transport)
     }
 
-    /// Appends `plain` to `out` as records.
+    /// Encrypts `plain` and appends the records to `out`.
     pub(crate) fn write(&mut self, plain: &[u8], out: &mut Vec<u8>) {
-        // `chunks` gives no empty piece, so no record is empty.
+        // `chunks` never yields an empty slice, so no record is empty.
         // req: LNK-11, LNK-12
         for piece in plain.chunks(RECORD_PLAINTEXT_BYTES_SENT) {
             let len = piece.len() + TAG;
@@ -52,8 +52,7 @@ impl Cipher {
         }
     }
 
-    /// The plaintext of the next record, or `None` when it is not the peer's
-    /// next record.
+    /// Decrypts the next record. Returns `None` if it is forged or out of order.
     pub(crate) fn read(&mut self, record: &[u8]) -> Option<Vec<u8>> {
         debug_assert!((TAG..=RECORD_BYTES_MAX).contains(&record.len()));
         let mut plain = vec![0; record.len().checked_sub(TAG)?];
@@ -63,7 +62,7 @@ impl Cipher {
     }
 }
 
-/// How many bytes [`Cipher::write`] makes of `plain` bytes.
+/// Returns the size of [`Cipher::write`]'s output for `plain` bytes.
 pub(crate) const fn written_len(plain: usize) -> usize {
     plain + plain.div_ceil(RECORD_PLAINTEXT_BYTES_SENT) * (2 + TAG)
 }

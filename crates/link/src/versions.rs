@@ -7,10 +7,10 @@
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::VERSIONS_MAX;
 
-/// The protocol versions that this node speaks.
+/// The protocol versions that this node supports.
 pub const SUPPORTED_VERSIONS: &[u16] = &[1];
 
-/// A handshake payload that offers `versions`, of which there are at most 16.
+/// Encodes a handshake payload that offers at most 16 `versions`.
 // req: LNK-06
 pub(crate) fn payload(versions: &[u16]) -> Vec<u8> {
     let count = u8::try_from(versions.len()).expect("at most 16 versions");
@@ -18,11 +18,12 @@ pub(crate) fn payload(versions: &[u16]) -> Vec<u8> {
     list.into_vec()
 }
 
-/// The versions that a payload offers.
+/// Parses the versions offered in a payload.
 ///
 /// # Errors
-/// [`LayoutError`] for an empty, over-long or truncated list. Bytes after the
-/// list are no error: later versions put more there (LNK-22).
+///
+/// [`LayoutError`] for an empty, overlong or truncated list. Trailing bytes are allowed, because
+/// later versions add data there (LNK-22).
 pub(crate) fn parse(payload: &[u8]) -> Result<Vec<u16>, LayoutError> {
     let mut reader = Reader::new(payload);
     // req: LNK-21
@@ -34,7 +35,7 @@ pub(crate) fn parse(payload: &[u8]) -> Result<Vec<u16>, LayoutError> {
     (0..count).map(|_| reader.u16("version")).collect()
 }
 
-/// The highest version that both lists have; 0 is none.
+/// Returns the highest version in both lists, ignoring 0.
 // req: LNK-04
 pub(crate) fn highest_common(ours: &[u16], theirs: &[u16]) -> Option<u16> {
     ours.iter().copied().filter(|version| *version != 0 && theirs.contains(version)).max()

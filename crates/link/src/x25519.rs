@@ -1,8 +1,8 @@
-//! Public halves of X25519 keys.
+//! X25519 public key derivation.
 
 use x25519_dalek::{PublicKey, StaticSecret};
 
-/// The public half of an X25519 secret (RFC 7748), whatever its bytes.
+/// Returns the public key for any 32-byte X25519 secret (RFC 7748).
 pub fn x25519_public(secret: &[u8; 32]) -> [u8; 32] {
     PublicKey::from(&StaticSecret::from(*secret)).to_bytes()
 }

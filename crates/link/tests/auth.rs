@@ -1,4 +1,4 @@
-//! Authentication: who is at the other end, and what comes before that is known.
+//! Tests of authentication and of input received before it.
 
 mod common;
 
@@ -13,8 +13,8 @@ use tortalk_wire::{Auth, Frame, Ping};
 
 const V1: &[u8] = &[1, 0, 1];
 
-/// A machine of the given role, person 2, whose handshake with the raw peer of
-/// the other role is through and whose own output was taken.
+/// Returns a link of `role` for user 2 that has completed the handshake with a raw peer, with its
+/// output drained.
 fn through(role: Role) -> (Link, Raw) {
     let mut raw = Raw::new(role.other(), [0x33; 32]);
     let link = match role {
@@ -35,7 +35,7 @@ fn through(role: Role) -> (Link, Raw) {
     (link, raw)
 }
 
-/// What both roles say about an `Auth` made by `make`; they must agree.
+/// Returns the result of receiving the `Auth` built by `make`. Both roles must agree.
 fn verdict(make: impl Fn(&Raw) -> Auth) -> Result<(), LinkError> {
     first_record(|raw| Frame::Auth(make(raw)).encode())
 }
@@ -72,12 +72,12 @@ fn a_signature_holds_for_its_signer_role_and_link_only() {
     let signed_by = |n: u8| move |raw: &Raw| raw.auth_as(raw.role, &person(1), &person(n).identity);
     assert_eq!(verdict(signed_by(1)), Ok(()));
     assert_eq!(verdict(signed_by(3)), invalid);
-    // The other role: what a reflected Auth would be.
+    // The opposite role, as in a reflected `Auth`.
     assert_eq!(
         verdict(|raw| raw.auth_as(raw.role.other(), &person(1), &person(1).identity)),
         invalid
     );
-    // Another link with the same persons.
+    // A different link between the same users.
     assert_eq!(
         verdict(|raw| {
             let mut other = Raw::new(raw.role, [0x44; 32]);
@@ -111,7 +111,7 @@ fn an_identity_that_is_no_key_is_refused() {
     order_1[0] = 1;
     let mut not_canonical = [0xff; 32];
     (not_canonical[0], not_canonical[31]) = (0xee, 0x7f);
-    // A key of small order under which the all-zero scalar would verify.
+    // A small-order key under which the all-zero scalar would verify.
     for identity in [order_1, [0; 32], not_canonical] {
         let result = verdict(|raw| {
             let mut auth = raw.auth(&person(1));
@@ -145,7 +145,7 @@ fn the_first_record_is_one_auth_and_nothing_else() {
     assert_eq!(first_record(|_| Frame::Ping(Ping { nonce: 1 }).encode()), not_auth);
     assert_eq!(first_record(|raw| auth(raw)[..50].to_vec()), not_auth);
     assert_eq!(first_record(|_| vec![0]), not_auth);
-    // Frames that are skipped later are not skipped here, and none is looked into.
+    // Unknown frames are skipped later, but not here, and none is parsed.
     let unknown = [0, 0, 0, 2, 0, 0x77];
     assert_eq!(first_record(|raw| [&unknown[..], &auth(raw)].concat()), not_auth);
     assert_eq!(first_record(|_| vec![0, 0, 0, 2, 0x80, 0x99]), not_auth);
@@ -181,7 +181,7 @@ fn frames_before_both_are_through_end_the_link() {
         let auth = raw.auth_record(&person(1));
         let stream = [&auth, extra].concat();
         let result = link.receive(&stream, START);
-        // The person is known, and may not come in.
+        // The peer is authenticated, but must not be admitted.
         assert!(is_authenticated(&mut link).is_some());
         link.admit();
         (result, link.take_output())

@@ -1,5 +1,4 @@
-//! The handshake: both machines against each other, against a peer written by
-//! hand, and against everything that is not an honest peer.
+//! Handshake tests: link against link, against a hand-written peer, and against misbehaving peers.
 
 mod common;
 
@@ -23,7 +22,7 @@ fn raw_responder() -> Raw {
     Raw::new(Role::Responder, [0x22; 32])
 }
 
-/// A machine that answered `raw`'s first message, which offered `payload`.
+/// Returns a responder that has answered `raw`'s first message, which offered `payload`.
 fn answered(raw: &mut Raw, payload: &[u8]) -> Link {
     let mut link = responder(2);
     link.receive(&raw.message_1(payload), START).expect("an honest first message");
@@ -32,7 +31,7 @@ fn answered(raw: &mut Raw, payload: &[u8]) -> Link {
     link
 }
 
-/// A machine that dialled `raw`, which answers with `payload`; its `Auth` frame.
+/// Returns an initiator that dialled `raw`, which answered with `payload`, and its `Auth` frame.
 fn dialled(raw: &mut Raw, payload: &[u8]) -> (Link, Frame) {
     let mut link = initiator(1);
     raw.read_1(&messages(&link.take_output())[0]);
@@ -166,7 +165,7 @@ proptest! {
                 break;
             }
         }
-        // A first message can be well formed by chance; then there is an answer.
+        // A random first message may happen to be well-formed and get an answer.
         prop_assert!(messages(&link.take_output()).len() <= 1);
         prop_assert!(events(&mut link).is_empty() && events(&mut dialler).is_empty());
     }
@@ -200,7 +199,7 @@ fn no_bit_of_the_handshake_can_be_flipped() {
             let (_, failed, a_up, b_up) = honest(Some((flight, bit)));
             let up = if flight == 3 { a_up } else { a_up || b_up };
             assert!(!up, "bit {bit} of flight {flight}");
-            // A longer announced length makes the receiver wait, until its time is up.
+            // A larger length prefix makes the receiver wait until it times out.
             assert!(failed || bit < 16, "bit {bit} of flight {flight} went unnoticed");
         }
     }
@@ -218,7 +217,7 @@ fn low_order_shares_are_refused_by_both_ends() {
 
         let mut link = initiator(1);
         let mut raw = raw_responder();
-        // The result of any exchange with such a point is known: all zeros.
+        // Any exchange with such a point yields all zeros.
         raw.read_1(&messages(&link.take_output())[0]);
         let second = raw.message_2_with_zero_secret(share, V1);
         assert_eq!(link.receive(&second, START), Err(LinkError::Handshake), "{i}");
@@ -336,14 +335,14 @@ fn without_a_common_version_the_link_ends_and_the_initiator_learns_why() {
 
 #[test]
 fn an_altered_version_list_is_noticed() {
-    // In the first message it changes the hash under which the second opens.
+    // Altering the first message changes the hash that authenticates the second.
     let mut raw = raw_responder();
     let mut link = initiator(1);
     let mut first = messages(&link.take_output())[0].clone();
     first.extend_from_slice(&[0]);
     raw.read_1(&first);
     assert_eq!(link.receive(&raw.message_2(V1), START), Err(LinkError::Handshake));
-    // Whoever signed other lists did not sign this link.
+    // A signature over different lists is invalid for this link.
     let mut raw = raw_initiator();
     let mut link = answered(&mut raw, V1);
     raw.initiator_payload = vec![2, 0, 1, 0, 2];

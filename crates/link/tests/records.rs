@@ -1,4 +1,4 @@
-//! Records, frames and timers of a link that is up.
+//! Tests of records, frames and timers on an established link.
 
 mod common;
 
@@ -19,7 +19,7 @@ use tortalk_wire::{Bye, ByeReason, Card, Frame, FrameError, FrameType, Msg, Ping
 
 const V1: &[u8] = &[1, 0, 1];
 
-/// A machine (person 2, responder) that is up with a raw peer.
+/// Returns a responder (user 2) that is up with a raw peer.
 fn up() -> (Link, Raw) {
     let mut raw = Raw::new(Role::Initiator, [0x55; 32]);
     let mut link = responder(2);
@@ -33,7 +33,7 @@ fn up() -> (Link, Raw) {
     (link, raw)
 }
 
-/// What a machine that is up says to one record with this plaintext.
+/// Returns an established link's response to one record with this plaintext.
 fn says(plain: &[u8]) -> (Result<(), LinkError>, Vec<Frame>, Vec<Vec<u8>>) {
     let (mut link, mut raw) = up();
     let record = raw.record(plain);
@@ -95,8 +95,8 @@ proptest! {
     }
 }
 
-/// Three records, cut once at every place, and a byte at a time. Keys and nonces
-/// of a pair are used up by reading, so each cut has a pair of its own.
+/// Splits three records once at every position, and byte by byte. Reading advances the nonces, so
+/// each split needs a fresh pair.
 #[test]
 fn frames_arrive_whole_under_every_single_cut() {
     let sent = [card(1), Frame::Ping(Ping { nonce: 7 }), card(9)];
@@ -197,7 +197,7 @@ fn broken_frames_end_the_link_with_a_word_and_spare_what_came_before() {
     let good = Frame::Pull.encode();
     let too_long = FrameError::TooLong { found: 131_073, limit: 131_072 };
     let not_known = FrameError::UnknownCritical(FrameType(0x803f));
-    // One MiB is the budget: eight frames of the largest size are over it.
+    // Eight maximum-size frames exceed the 1 MiB limit.
     let unknown = [&[0, 2, 0, 0, 0, 0x25][..], &[0; 131_070]].concat().repeat(8);
     for (bytes, error) in [
         (vec![0, 0, 0, 1], FrameError::TooShort(1)),
@@ -294,7 +294,7 @@ fn authentication_has_five_seconds() {
         assert!(!link.has_output() && link.next_deadline().is_none());
         assert_eq!(link.receive(&[0], late), Err(LinkError::Closed));
     }
-    // The policy's time counts too, and a late byte needs no tick to be late.
+    // The admission decision counts towards the timeout, and late input triggers it without a tick.
     let (mut a, mut b) = (initiator(1), responder(2));
     pass(&mut a, &mut b, 99).expect("the first message");
     pass(&mut b, &mut a, 99).expect("the second message");
@@ -305,7 +305,7 @@ fn authentication_has_five_seconds() {
     assert_eq!(b.tick(late), Err(LinkError::Timeout));
     b.admit();
     assert!(!b.has_output());
-    // Once up, the five seconds are over for good.
+    // Once the link is up, the timeout no longer applies.
     let (mut a, _) = pair();
     assert_eq!(a.tick(late), Ok(()));
 }
@@ -335,7 +335,7 @@ fn a_silent_link_is_pinged_and_then_dead() {
     assert_eq!(a.tick(dead), Ok(()), "an ended link has no more to say");
     assert_eq!(a.receive(&[0], dead), Err(LinkError::Closed));
 
-    // With an answer it lives on.
+    // A pong keeps the link alive.
     let (mut c, mut d) = pair();
     c.tick(first).expect("alive");
     pass(&mut c, &mut d, 99).expect("a ping");

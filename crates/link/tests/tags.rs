@@ -1,4 +1,5 @@
-//! By what contacts recognise a responder before they show themselves (spec/link.md, section 2).
+//! Tests of the tags by which contacts recognise a responder before identifying themselves
+//! (spec/link.md, section 2).
 
 mod common;
 
@@ -8,7 +9,7 @@ use common::{initiator, is_authenticated, pass, person, responder};
 use tortalk_link::{Acquaintance, Acquaintances, Link, LinkError};
 use tortalk_testkit::Seeded;
 
-/// Whom `me` has for contacts.
+/// Returns the contact set of `me`.
 fn contacts(me: u8, others: impl IntoIterator<Item = u8>) -> Arc<Acquaintances> {
     let with =
         |other| Arc::new(Acquaintance::new(person(me).identity, person(other).identity.public()));
@@ -17,12 +18,12 @@ fn contacts(me: u8, others: impl IntoIterator<Item = u8>) -> Arc<Acquaintances> 
     Arc::new(contacts)
 }
 
-/// A responder with these contacts, which draws by this seed.
+/// Returns a responder with these contacts that samples its tags from `seed`.
 fn known_to(me: u8, others: impl IntoIterator<Item = u8>, seed: u64) -> Link {
     responder(me).known_to(&contacts(me, others), &mut Seeded::new(seed))
 }
 
-/// What becomes of a dial of 1, who shows itself to 2 and 3 alone.
+/// Dials `responder` as user 1, who reveals its identity only to users 2 and 3.
 fn dial(responder: &mut Link) -> Result<(), LinkError> {
     let mut dialler = initiator(1).shown_to(contacts(1, [2, 3]));
     pass(&mut dialler, responder, usize::MAX).expect("an honest first message");

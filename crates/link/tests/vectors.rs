@@ -1,4 +1,4 @@
-//! `spec/vectors/link.json`: whole links, both sides' bytes.
+//! `spec/vectors/link.json`: complete links, with the bytes of both sides.
 
 mod common;
 
@@ -124,7 +124,7 @@ fn verdict(error: LinkError) -> Verdict {
     }
 }
 
-/// A vector for the tested end of `role`, without what it receives.
+/// Returns a vector for the side with `role`, without its input.
 fn case(id: &str, req: &[&str], comment: &str, expect: Verdict, role: Role) -> Vector {
     let me = us();
     let (name, prefix) = match role {
@@ -144,7 +144,7 @@ fn receives(vector: Vector, flights: &[Vec<u8>]) -> Vector {
         .value("receives", flights.iter().map(|f| Value::from(hex::encode(f))).collect::<Vec<_>>())
 }
 
-/// With the output that running it gives, and the other end's secrets.
+/// Adds the input, the resulting output and the peer's secrets to a vector.
 fn accepted(vector: Vector, flights: &[Vec<u8>]) -> Vector {
     let mut vector = receives(vector, flights)
         .hex("peer_identity_seed", them().identity.seed())
@@ -155,7 +155,7 @@ fn accepted(vector: Vector, flights: &[Vec<u8>]) -> Vector {
     vector
 }
 
-/// A peer whose handshake with the tested end is through, and its first flight.
+/// Returns a peer that has completed the handshake with the tested side, and its first flight.
 fn through(role: Role, payload: &[u8]) -> (Raw, Vec<u8>) {
     let mut raw = Raw::new(role.other(), THEIR_EPHEMERAL);
     let mut entropy = OneKey(OUR_EPHEMERAL);
@@ -216,7 +216,7 @@ fn honest(role: Role) -> Vec<Vector> {
     vec![whole, versions]
 }
 
-/// What an initiator does that shows itself to contacts alone.
+/// Returns vectors for an initiator that reveals its identity only to contacts.
 fn tagged() -> Vec<Vector> {
     let role = Role::Initiator;
     let tag = |one: &LinkSelf, other: &LinkSelf, shares| {
@@ -319,7 +319,7 @@ fn broken_handshakes(role: Role) -> Vec<Vector> {
     vectors
 }
 
-/// The peer's handshake message with a payload that no honest peer sends.
+/// Returns the peer's handshake message with an invalid payload.
 fn broken_payload(role: Role, payload: &[u8]) -> Vec<u8> {
     let mut raw = Raw::new(role.other(), THEIR_EPHEMERAL);
     if role == Role::Responder {
@@ -448,7 +448,7 @@ fn broken_auth(role: Role) -> Vec<Vector> {
     ]
 }
 
-/// A peer that knows what `raw` knows of the handshake.
+/// Returns a peer with the same handshake state as `raw`.
 fn twin(raw: &Raw) -> Raw {
     let mut twin = Raw::new(raw.role, THEIR_EPHEMERAL);
     twin.hash = raw.hash;

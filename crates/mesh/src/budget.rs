@@ -1,15 +1,15 @@
-//! A token bucket: how much of something others may make us do.
+//! Token bucket rate limiting for work that peers can trigger.
 
 use core::time::Duration;
 
 use tortalk_model::MonoMillis;
 
-/// Allows so much in a period, and as much at once after a quiet one.
+/// A token bucket whose capacity is one period's worth of tokens.
 #[derive(Debug, Clone)]
 pub(crate) struct Budget {
     in_period: u64,
     period_ms: u64,
-    /// What is left, times the period.
+    /// Remaining tokens, multiplied by the period in milliseconds.
     left: u64,
     at: Option<MonoMillis>,
 }
@@ -24,12 +24,12 @@ impl Budget {
         Self { in_period, period_ms, left: in_period.saturating_mul(period_ms), at: None }
     }
 
-    /// Takes one from the budget, or refuses.
+    /// Takes one token. Returns false if none is available.
     pub(crate) fn take(&mut self, now: MonoMillis) -> bool {
         self.take_many(1, now)
     }
 
-    /// Takes so much from the budget, or refuses.
+    /// Takes `count` tokens. Returns false if too few are available.
     pub(crate) fn take_many(&mut self, count: u64, now: MonoMillis) -> bool {
         if let Some(at) = self.at {
             let passed = u64::try_from(now.since(at).as_millis()).unwrap_or(u64::MAX);

@@ -1,14 +1,14 @@
-//! Carrying: what is held for others, and giving copies to others who may carry
+//! Store-and-forward: holding envelopes for others and giving copies to carriers
 //! (spec/carrying.md).
 //!
-//! Handing an envelope to somebody who is not its recipient is *spreading* it. It
-//! goes in three steps: the giver offers ids, the taker wants some of them, the
-//! giver hands one copy at a time over and lowers its `ttl` when it is stored.
+//! *Spreading* is handing an envelope to a peer other than its recipient. It has three steps: the
+//! giver offers ids, the taker requests some of them, and the giver hands over one copy at a time,
+//! lowering its `ttl` once the copy is stored.
 //!
-//! - `offering`: `Have` and the answer to `Want`: the giver's side
-//! - `wanting`: the answer to `Have`: the taker's side
-//! - `taking`: what is stored for others, and what is refused
-//! - `purging`: forgetting what has arrived
+//! - `offering`: the giver's side, which sends `Have` and answers `Want`
+//! - `wanting`: the taker's side, which answers `Have`
+//! - `taking`: admission of envelopes to carry
+//! - `purging`: deletion of delivered envelopes
 
 mod offering;
 mod purging;
@@ -34,54 +34,53 @@ use crate::write::Write;
 pub(crate) use taking::Beside;
 use wanting::Wants;
 
-/// `Have` and `Purge` are sent in bundles, on one link no closer than this, so
-/// that a burst of messages does not use up what the peer reads.
+/// Minimum interval between batches of `Have` and `Purge` on one link, so that a burst of messages
+/// does not exhaust the peer's rate limit.
 const BUNDLE_INTERVAL: Duration = Duration::from_millis(100);
 
-/// What the machine remembers of carrying, all links together.
+/// Store-and-forward state across all links.
 #[derive(Default)]
 pub(crate) struct Carrying {
     room: Room,
-    /// What each link has to do with it.
+    /// Per-link state.
     on: BTreeMap<LinkId, Spread>,
-    /// Spreads without an answer, and on which link they are.
+    /// Unacknowledged spreads and their links.
     spreading: BTreeMap<EnvelopeId, LinkId>,
-    /// Envelopes for which somebody may be waiting, to be looked at when the batch
-    /// is settled.
+    /// Envelopes that a peer may be waiting for, to be served when the batch is settled.
     to_serve: BTreeSet<EnvelopeId>,
     wants: Wants,
 }
 
-/// What one link has to do with carrying.
+/// Store-and-forward state of one link.
 struct Spread {
-    /// `Have`, `Want` and `Purge` frames that are read.
+    /// Rate limit for incoming `Have`, `Want` and `Purge` frames.
     budget: Budget,
-    /// The store may hold what was not offered here yet.
+    /// True if the store may hold envelopes not yet offered on this link.
     backlog: bool,
-    /// The store may hold purge keys that the peer is to be told.
+    /// True if the store may hold purge keys owed to the peer.
     owes: bool,
-    /// To be offered.
+    /// Envelopes to offer.
     queue: BTreeSet<EnvelopeId>,
-    /// What was offered here, and how far that is.
+    /// Our offers on this link and their states.
     offered: BTreeMap<EnvelopeId, Offer>,
-    /// Wanted, and there was no room.
+    /// Requested envelopes that are waiting for capacity.
     stalled: BTreeSet<EnvelopeId>,
-    /// The peer asked not to be given more to carry until then.
+    /// Time until which the peer asked to be given nothing to carry.
     retry_at: Option<MonoMillis>,
-    /// What the peer offered and was not asked for yet.
+    /// The peer's offers that we have not requested yet.
     offers: BTreeSet<EnvelopeId>,
-    /// To be told to the peer.
+    /// Purge keys to send to the peer.
     purges: BTreeMap<EnvelopeId, PurgeKey>,
-    /// The next bundle goes no sooner.
+    /// Earliest time for the next batch.
     bundle_at: MonoMillis,
 }
 
-/// How far an offer of ours on a link is.
+/// State of one of our offers on a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Offer {
     Offered,
     Wanted,
-    /// The envelope was handed over, or is not to be on this link.
+    /// The envelope was handed over, or must not be sent on this link.
     Done,
 }
 
@@ -114,7 +113,7 @@ impl Spread {
         self.offered.get(id) == Some(&Offer::Wanted)
     }
 
-    /// An envelope is not held any more.
+    /// Removes an envelope that is no longer held.
     fn forget(&mut self, id: &EnvelopeId) {
         self.queue.remove(id);
         self.offered.remove(id);
@@ -126,12 +125,12 @@ impl Spread {
     }
 }
 
-/// What is carried, by giver: quotas are judged without asking the store.
+/// In-memory totals of carried envelopes per giver, so that quota checks need no store read.
 #[derive(Default)]
 struct Room {
     by_giver: BTreeMap<IdentityKey, Amount>,
-    /// The store has forgotten what expired; what it holds is read when that is
-    /// applied. Until then this is too much, never too little.
+    /// True if expired envelopes are being deleted and the totals must be reloaded afterwards.
+    /// Until then they can only overestimate.
     stale: bool,
 }
 
@@ -157,7 +156,7 @@ impl Room {
         Self { by_giver: carried.into_iter().map(amount).collect(), stale: false }
     }
 
-    /// Whether one more envelope of this giver is within the quotas.
+    /// Returns true if one more envelope from `giver` fits the quotas.
     fn fits(&self, giver: &IdentityKey, len: usize) -> bool {
         let bytes = len as u64;
         let amounts = self.by_giver.values();
@@ -187,13 +186,12 @@ impl Carrying {
         Ok(Self { room: Room::of(store.carried()?), ..Self::default() })
     }
 
-    /// What has expired is about to be forgotten; how much room that makes is
-    /// known when it is applied.
+    /// Marks the usage totals stale because expired envelopes are about to be deleted.
     pub(crate) fn note_expiry(&mut self) {
         self.room.stale = true;
     }
 
-    /// Somebody may be given envelopes from now on who was not before.
+    /// Schedules a rescan for offers on all links, because more peers may now be eligible.
     pub(crate) fn look_for_offers_again(&mut self) {
         for spread in self.on.values_mut() {
             spread.backlog = true;
@@ -202,12 +200,12 @@ impl Carrying {
         }
     }
 
-    /// A link is up, on which nothing was offered yet.
+    /// Creates the state for a new link.
     pub(crate) fn begin_carrying_on(&mut self, link: LinkId) {
         self.on.insert(link, Spread::new());
     }
 
-    /// Its peer takes envelopes from now on, and may be told what it missed.
+    /// Schedules offers and owed purge keys for a link whose peer has started to accept envelopes.
     pub(crate) fn look_for_offers_on(&mut self, link: LinkId) {
         if let Some(spread) = self.on.get_mut(&link) {
             (spread.backlog, spread.owes) = (true, true);
@@ -216,8 +214,8 @@ impl Carrying {
 }
 
 impl Mesh {
-    /// Does what is done once for many inputs. Before what is made in this very
-    /// batch, because that is not in the store yet.
+    /// Queues offers and owed purge keys, once per batch of inputs. Must run before this batch's
+    /// envelopes are created, since those are not in the store yet.
     pub(crate) fn look_for_offers<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -229,13 +227,14 @@ impl Mesh {
         self.queue_backlogs(step)
     }
 
-    /// The other half: gives what is wanted, and tells what was gathered.
+    /// Second half of the per-batch work: serves requested envelopes and sends the queued offers
+    /// and purge keys.
     pub(crate) fn spread<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.serve_wants(step)?;
         self.send_bundles(step)
     }
 
-    /// Forgets a held envelope.
+    /// Deletes a held envelope.
     pub(crate) fn drop_envelope<R: Read>(&mut self, step: &mut Step<'_, R>, id: EnvelopeId) {
         step.write(Write::DropEnvelope(id));
         self.relays.forget_envelope(&id);
@@ -244,7 +243,7 @@ impl Mesh {
         self.carrying.on.values_mut().for_each(|spread| spread.forget(&id));
     }
 
-    /// A timer of carrying has run out, perhaps.
+    /// Runs any store-and-forward timers that are due.
     pub(crate) fn wake_carrying<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         for spread in self.carrying.on.values_mut() {
@@ -259,7 +258,7 @@ impl Mesh {
         self.give_up_wants(step);
     }
 
-    /// When [`Mesh::wake_carrying`] or a bundle is due.
+    /// Returns when [`Mesh::wake_carrying`] or a batch is next due.
     pub(crate) fn carrying_deadline(&self) -> MonoMillis {
         let links = self.links.values().filter_map(|link| {
             let spread = self.carrying.on.get(&link.id)?;
@@ -271,12 +270,12 @@ impl Mesh {
         links.chain(timers.into_iter().flatten()).min().unwrap_or(MonoMillis(u64::MAX))
     }
 
-    /// Whether envelopes may be handed over on a link at all.
+    /// Returns true if envelopes may be handed over on `link`.
     fn takes_envelopes(&self, link: LinkId) -> bool {
         self.links.get(&link).is_some_and(Link::takes_envelopes)
     }
 
-    /// A link has ended: what was on its way on it is on its way no more.
+    /// Cleans up after a closed link and reschedules the transfers that were in flight on it.
     pub(crate) fn end_carrying_on<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
         self.carrying.on.remove(&gone);
         let Carrying { spreading, to_serve, .. } = &mut self.carrying;

@@ -1,35 +1,36 @@
-//! Wall clocks: our own, which may be set while we run, and those of contacts.
+//! Tracking of wall clocks: our own, which can be changed at run time, and those of contacts.
 //!
-//! Timers use the monotonic clock and do not care. What is stored has times of
-//! the wall clock, because it has to outlive the process: when to try again, when
-//! 90 days are over. A clock that is set must neither stop that nor end it early.
+//! Timers use the monotonic clock and are unaffected. Stored times, such as the next retry or the
+//! end of the 90 days, use the wall clock because they outlive the process. A clock jump must
+//! neither stall them nor trigger them early.
 
 use core::time::Duration;
 
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 
-/// The wall clock was set when it moved this much more, or less, than time did.
+/// Drift between the wall and monotonic clocks that counts as a clock jump.
 const SET_BY_MS: u64 = 60_000;
-/// The machine is looked at once a minute at least. After so much more it was asleep.
+/// A gap this long means that the host was suspended. The state machine is polled at least once a
+/// minute.
 const ASLEEP_FOR: Duration = Duration::from_secs(150);
-/// What the wall clock says about days gone by is believed after this time.
+/// How long the wall clock must run without a jump before it is trusted for long intervals.
 pub(crate) const STEADY_FOR: Duration = Duration::from_secs(3600);
 
-/// Our wall clock as we have seen it run.
+/// Detects jumps of the local wall clock and host suspension.
 #[derive(Debug, Default)]
 pub(crate) struct OwnClock {
-    /// A moment since which it has not been set.
+    /// A reading since which the clock has not jumped.
     since: Option<Now>,
     last_look: Option<MonoMillis>,
 }
 
 impl OwnClock {
-    /// Whether the computer was asleep until now.
+    /// Returns true if the host has just resumed from suspend.
     pub(crate) fn has_woken(&mut self, now: MonoMillis) -> bool {
         self.last_look.replace(now).is_some_and(|last| now.since(last) >= ASLEEP_FOR)
     }
 
-    /// Looks at the clock; by how many milliseconds it was set, if it was.
+    /// Returns the size in milliseconds of a clock jump, if there was one.
     pub(crate) fn look(&mut self, now: Now) -> Option<i64> {
         let since = *self.since.get_or_insert(now);
         let passed = i64::try_from(now.mono.since(since.mono).as_millis()).unwrap_or(i64::MAX);
@@ -41,13 +42,13 @@ impl OwnClock {
         Some(set_by)
     }
 
-    /// Whether it has run for an hour without being set (GSP-37).
+    /// Returns true if the clock has run for an hour without a jump (GSP-37).
     pub(crate) fn is_steady(&self, now: Now) -> bool {
         self.since.is_some_and(|since| now.mono.since(since.mono) >= STEADY_FOR)
     }
 }
 
-/// What somebody's clock said, and when that was.
+/// A peer's reported time, and when it was received.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PeerClock {
     pub(crate) said: UnixMillis,
@@ -55,13 +56,13 @@ pub(crate) struct PeerClock {
 }
 
 impl PeerClock {
-    /// What it says now: it has gone on since.
+    /// Extrapolates the peer's current time.
     pub(crate) fn now(self, now: Now) -> UnixMillis {
         self.said.saturating_add(now.mono.since(self.at))
     }
 }
 
-/// Whether this time has gone by; by a clock that was set back it has.
+/// Returns true if `time` has elapsed since `since`, or if the clock was set back.
 pub(crate) fn has_passed(since: UnixMillis, time: Duration, now: UnixMillis) -> bool {
     now >= since.saturating_add(time) || now < since
 }

@@ -1,4 +1,4 @@
-//! Paths that released versions exported.
+//! Deprecated paths exported by released versions.
 
 /// The former path of the chain records.
 #[deprecated(note = "import these types from the crate root")]

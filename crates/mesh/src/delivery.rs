@@ -1,4 +1,4 @@
-//! The state of an outgoing message, as far as its evidence goes (spec/delivery.md).
+//! Delivery state of an outgoing message, derived from its evidence (spec/delivery.md).
 
 use std::sync::Arc;
 use tortalk_model::UnixMillis;
@@ -8,35 +8,35 @@ use tortalk_seal::ReceiptKind;
 
 use crate::write::{Evidence, OutgoingMessage};
 
-/// What may be said about an outgoing message.
+/// The delivery state of an outgoing message.
 ///
-/// It is computed from the stored evidence and stored nowhere itself, so it
-/// cannot be ahead of it (DLV-01).
+/// It is computed from the stored evidence and never stored itself, so it cannot claim more than
+/// the evidence shows (DLV-01).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeliveryState {
-    /// On our disk.
+    /// Stored locally.
     Queued,
-    /// On our disk; the recipient's key is not known yet.
+    /// Stored locally; the recipient's key is not known yet.
     WaitingForKey,
-    /// This many peers have acknowledged that they stored it.
+    /// Peers have acknowledged storing it.
     Handed {
-        /// How many.
+        /// The number of peers.
         peers: u32,
     },
-    /// A relay of the recipient's has signed that it stored it.
+    /// One of the recipient's relays has signed a storage receipt.
     AtRelay,
-    /// The recipient's signed receipt is here.
+    /// The recipient's signed delivery receipt has arrived.
     Delivered,
-    /// The recipient says that it was read.
+    /// The recipient's read receipt has arrived.
     Read,
-    /// Everything was tried and no receipt came.
+    /// All attempts ended without a receipt.
     NotConfirmed,
-    /// The user gave up on it.
+    /// The user cancelled it.
     Cancelled,
 }
 
 impl DeliveryState {
-    /// The strongest state that a message's evidence allows (DLV-02).
+    /// Returns the strongest state that a message's evidence supports (DLV-02).
     pub fn of(message: &OutgoingMessage) -> Self {
         let has = |wanted: ReceiptKind| {
             message.evidence.iter().any(
@@ -65,12 +65,12 @@ impl DeliveryState {
         }
     }
 
-    /// Whether nothing more is going to be done for the message.
+    /// Returns true if no further delivery attempts will be made.
     pub const fn is_final(self) -> bool {
         matches!(self, Self::Delivered | Self::Read | Self::NotConfirmed | Self::Cancelled)
     }
 
-    /// The word for it in spec, control protocol and user interface.
+    /// Returns the state's name in the spec, control protocol and user interface.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Queued => "queued",
@@ -85,22 +85,22 @@ impl DeliveryState {
     }
 }
 
-/// Why a message is considered.
+/// The reason a message is re-evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cause {
-    /// Something is known that was not: a card, a clock, that somebody is welcome.
+    /// New information: a card, a clock reading or a contact's acceptance.
     Change,
-    /// Its recipient has another store than before, and has shown a card since.
+    /// The recipient has a new store and has since presented a card.
     NewStore,
-    /// Its recipient has refused the envelope for its key.
+    /// The recipient rejected the envelope because of its key.
     Refused,
-    /// Its recipient is linked and has not proved the mailbox of the envelope.
+    /// The recipient is linked but has not proved the envelope's mailbox.
     Unproved,
-    /// Its time for another try has come.
+    /// A retry is due.
     Time,
 }
 
-/// Whether somebody has said that they stored it: a peer, or a relay.
+/// Returns true if a peer or relay has acknowledged storing the message.
 pub(crate) fn is_acknowledged(message: &OutgoingMessage) -> bool {
     let stored = |evidence: &Evidence| {
         matches!(evidence, Evidence::Handed { .. } | Evidence::AtRelay { .. })
@@ -108,15 +108,14 @@ pub(crate) fn is_acknowledged(message: &OutgoingMessage) -> bool {
     message.evidence.iter().any(stored)
 }
 
-/// What a message of somebody else's proves later: its signed bytes and signature.
+/// Returns a received message's signed bytes and signature, to keep as proof.
 pub(crate) fn proof_of(opened: &OpenedMessage) -> Arc<[u8]> {
     [opened.bytes(), opened.signature().as_bytes()].concat().into()
 }
 
-/// Until when a seen envelope is remembered; holders add their tolerance.
+/// Returns how long to remember a seen envelope. Holders add their tolerance.
 pub(crate) fn remember_until(expires_at: UnixMillis, now: UnixMillis) -> UnixMillis {
-    // An envelope from a wrong clock may claim any expiry; nothing is remembered
-    // for longer than an envelope may live.
+    // A sender with a wrong clock may claim any expiry, so cap it at the maximum envelope lifetime.
     let longest = now.saturating_add(ENVELOPE_LIFE_MAX);
     expires_at.clamp(now, longest)
 }

@@ -1,8 +1,8 @@
-//! What links and relays bring, and to which part each of it goes. It has no state.
+//! Stateless dispatch of input from links and relays to the other components.
 //!
-//! - `from_peers`, `from_relays`: all that they say
-//! - `receiving`, `fetched`: an envelope from the one and from the other
-//! - `requests`: what is in it, where its sender is no contact
+//! - `from_peers`, `from_relays`: all input from links and from relays
+//! - `receiving`, `fetched`: envelopes from links and from relays
+//! - `requests`: messages from senders who are not contacts
 
 mod fetched;
 mod from_peers;

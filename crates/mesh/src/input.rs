@@ -1,4 +1,4 @@
-//! What the machine is told.
+//! Inputs of the state machine.
 
 use core::fmt;
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -13,15 +13,15 @@ use crate::OnionDial;
 use crate::keyring::Keyring;
 use crate::relay::RelayInput;
 
-/// The driver's name for one link; never used twice in one run.
+/// Driver-assigned id of a link, unique within one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LinkId(pub u64);
 
-/// The driver's name for one request of the user; it comes back in the answer.
+/// Driver-assigned id of a user command, echoed in the answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RequestId(pub u64);
 
-/// Who is at the other end of a link, as the link's handshake proved it.
+/// The peer's identity, as authenticated by the link's handshake.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerAuth {
     /// Proved by a signature over the handshake.
@@ -32,20 +32,19 @@ pub struct PeerAuth {
     pub instance_id: InstanceId,
 }
 
-/// What a link goes over.
+/// The transport of a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Way {
-    /// The network, with the other end's address: what we dialled if we are the initiator.
-    /// An address that was reached through an exit of Tor is one, too.
+    /// TCP, with the peer's address (the dialled one if we are the initiator). Includes addresses
+    /// reached through a Tor exit.
     Address(SocketAddr),
-    /// Tor, both ends know that: a contact's onion service if we are the initiator, our own
-    /// if we are the responder.
+    /// An onion service: the contact's if we are the initiator, ours if we are the responder. Both
+    /// sides know that the link uses Tor.
     Onion,
 }
 
 impl Way {
-    /// The address that the other end is counted by. Whoever comes by our onion service comes
-    /// from one and the same.
+    /// Returns the address to use for per-address limits. All onion peers share one address.
     pub(crate) const fn ip(self) -> IpAddr {
         match self {
             Self::Address(address) => address.ip(),
@@ -54,216 +53,214 @@ impl Way {
     }
 }
 
-/// Who may see that this node is there (spec/discovery.md).
+/// Discoverability of this node (spec/discovery.md).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Visibility {
-    /// Beacon, dial what is heard, answer everyone.
+    /// Send beacons, dial discovered peers, accept everyone.
     #[default]
     Everyone,
-    /// Beacon and dial, answer contacts only.
+    /// Send beacons and dial, but accept only contacts.
     Contacts,
-    /// No beacon, no dialling of what is heard, no answer.
+    /// Send no beacons, dial no discovered peers, accept nobody.
     Nobody,
 }
 
-/// One thing that happened.
+/// An event for the state machine.
 #[derive(Debug, Clone)]
 pub enum Input {
-    /// The driver is ready; comes once, before all else.
+    /// The driver is ready. Sent once, before any other input.
     Started,
-    /// The store is a copy of one that was at work: it was put back, or brought to
-    /// another machine.
+    /// The store is a copy: restored from a backup or moved to another host.
     ///
-    /// The driver has given the store another id before, which this keyring has: then
-    /// contacts do not rely on what the other copy has stored. It says this again with
-    /// the next start unless what follows from it was committed.
+    /// The driver has already assigned a new store id, contained in this keyring, so that contacts
+    /// do not rely on what the other copy stored. It repeats this input at the next start unless
+    /// the resulting writes were committed.
     Copied(Arc<Keyring>),
-    /// Time has passed; due whenever [`crate::Mesh::next_deadline`] says so.
+    /// A timer tick, due at [`crate::Mesh::next_deadline`].
     Tick,
-    /// A link's peer has proved its identity.
+    /// A link's peer has authenticated.
     ///
-    /// As responder the link waits for [`crate::LinkAction::Admit`] or
-    /// [`crate::LinkAction::Close`]; as initiator it is open already.
+    /// A responder link waits for [`crate::LinkAction::Admit`] or [`crate::LinkAction::Close`]. An
+    /// initiator link is already open.
     LinkUp {
         /// The link.
         link: LinkId,
-        /// Our role in it.
+        /// Our role on the link.
         role: Role,
-        /// Who is there.
+        /// The authenticated peer.
         peer: PeerAuth,
-        /// What mailbox proofs sign.
+        /// The hash that mailbox proofs sign.
         handshake_hash: [u8; 64],
-        /// What it goes over.
+        /// The link's transport.
         way: Way,
     },
-    /// A frame came in on a link that is up.
+    /// A frame arrived on an established link.
     Frame {
         /// The link.
         link: LinkId,
         /// The frame.
         frame: Frame,
     },
-    /// A link has ended, whoever ended it.
+    /// A link was closed by either side.
     LinkDown {
         /// The link.
         link: LinkId,
     },
-    /// The peer of a link sent what is no frame; the link is about to end.
+    /// The peer sent a malformed frame; the link is about to close.
     PeerFault {
         /// The link.
         link: LinkId,
     },
-    /// A beacon was heard.
+    /// A beacon was received.
     Heard {
         /// The packet's source address with the beacon's TCP port.
         address: SocketAddr,
-        /// Which start of which node sent it.
+        /// The sender's instance id.
         instance_id: InstanceId,
     },
-    /// Somebody is at this address, says mDNS.
+    /// mDNS reported a peer at this address.
     Neighbour {
-        /// Where.
+        /// The peer's address.
         address: SocketAddr,
     },
-    /// The user has named this address, and wants to be linked with whoever is there.
+    /// The user asked to connect to this address.
     Named {
-        /// Where.
+        /// The peer's address.
         address: SocketAddr,
     },
-    /// A dial has ended, in a link or in nothing.
+    /// A dial has finished, successfully or not.
     Dialled {
         /// The address of the [`crate::Dial`].
         address: SocketAddr,
-        /// Whether a TCP connection came about and was authenticated.
+        /// True if a TCP connection was established and authenticated.
         reached: bool,
     },
-    /// A dial to [`crate::Audience::Contacts`] has ended, because none of them has shown that
-    /// they are there.
+    /// A dial to [`crate::Audience::Contacts`] ended because the responder was not recognised as a
+    /// contact.
     Unrecognised {
         /// The address of the [`crate::Dial`].
         address: SocketAddr,
     },
-    /// This node is called otherwise from now on, since it is on other networks.
+    /// This node has a new instance id because it changed networks.
     Renamed(InstanceId),
-    /// An address of ours has become usable.
+    /// A local address has become usable.
     AddressUp,
-    /// Whether contacts can be dialled over Tor from now on. Comes again when Tor was away,
-    /// and after a sleep or in another network: then everybody is looked for anew.
+    /// Reports whether contacts can be dialled over Tor. Repeated after a Tor outage, a suspend or
+    /// a network change, which triggers a new attempt to reach every contact.
     Tor {
-        /// Tor works, and takes keys for the services of others.
+        /// True if Tor is running and accepts client keys for other users' services.
         works: bool,
     },
-    /// Tor has stored a descriptor of our onion service. Our cards name it from now on, in
-    /// later runs too.
+    /// Tor has published a descriptor of our onion service. Our cards list it from now on,
+    /// including in later runs.
     OnionUp(OnionAddress),
-    /// This dial has ended. If it has brought a link, [`Input::LinkUp`] came before.
+    /// An onion dial has finished. If it succeeded, [`Input::LinkUp`] preceded this input.
     OnionDialled(OnionDial),
-    /// A relay said something, or the connection with it changed.
+    /// A relay response or connection state change.
     Relay(RelayInput),
-    /// There are other secrets from now on: a new sealing key, erased ones, other
-    /// secrets for contacts. Identity, device and store are the same as before.
+    /// The secrets have changed: a new or erased sealing key, or new contact secrets. Identity,
+    /// device and store are unchanged.
     ///
-    /// Links stay. New cards are signed where something in them has changed, and
-    /// mailboxes that are new are proved on every link.
+    /// Links stay up. Cards are re-signed if their contents changed, and new mailboxes are proved
+    /// on every link.
     KeyringChanged(Arc<Keyring>),
-    /// The user wants something; the answer carries the same id.
+    /// A user command. The answer carries the same id.
     Command(RequestId, Command),
 }
 
-/// What a user can ask the machine to do.
+/// A command from the user.
 #[derive(Clone)]
 pub enum Command {
-    /// Write a text to a contact.
+    /// Sends a text to a contact.
     SendText {
         /// The contact.
         to: IdentityKey,
         /// The text.
         text: String,
     },
-    /// Accept somebody as a contact.
+    /// Adds a user as an accepted contact.
     AddContact {
-        /// Who.
+        /// The user to add.
         identity: IdentityKey,
-        /// What the user calls them; empty takes the name of their card.
+        /// Local name for the contact. If empty, the name on their card is used.
         name: String,
-        /// The full invite by which the user knows them, in bytes.
+        /// The contact's full invite, in binary form.
         invite: Option<Vec<u8>>,
-        /// What the user says with it, at most 1,024 bytes; may be empty. It goes
-        /// with the contact request, or as a text where none is needed.
+        /// Accompanying text of at most 1,024 bytes; may be empty. Sent with the contact request,
+        /// or as an ordinary text if no request is needed.
         text: String,
     },
-    /// Accept somebody who asks to be a contact.
+    /// Accepts a contact request.
     AcceptRequest {
-        /// Who.
+        /// The user to add.
         identity: IdentityKey,
-        /// What the user calls them; empty takes the name of their card.
+        /// Local name for the contact. If empty, the name on their card is used.
         name: String,
     },
-    /// Forget somebody's request; they are not told.
+    /// Discards a contact request without notifying the requester.
     DeclineRequest {
-        /// Who.
+        /// The user to add.
         identity: IdentityKey,
     },
-    /// Take in a contact card that came as a file; adds the contact too.
+    /// Imports a contact card from a file and adds the contact.
     ImportCard {
         /// The card's bytes.
         card: Vec<u8>,
-        /// What the user calls them; empty takes the card's name.
+        /// Local name for the contact. If empty, the name on the card is used.
         name: String,
     },
-    /// Call a contact something else.
+    /// Renames a contact.
     Rename {
         /// The contact.
         identity: IdentityKey,
         /// The new name; not empty.
         name: String,
     },
-    /// Let nothing of theirs in, or let it in again.
+    /// Blocks or unblocks a user.
     SetBlocked {
-        /// Who; need not be a contact.
+        /// The user, who need not be a contact.
         identity: IdentityKey,
-        /// Whether they are blocked from now on.
+        /// True to block, false to unblock.
         blocked: bool,
     },
-    /// Make a contact a stranger again.
+    /// Removes a contact.
     ///
-    /// They know the secrets for contacts. So the driver makes other ones and
-    /// makes them durable first, and hands in [`Input::KeyringChanged`] with them
-    /// directly after this command, in the same transaction.
+    /// The removed contact knows our contact secrets. The driver must therefore first generate and
+    /// persist new ones, and send [`Input::KeyringChanged`] directly after this command, in the
+    /// same transaction.
     RemoveContact {
-        /// Who.
+        /// The user to add.
         identity: IdentityKey,
     },
-    /// Note that the safety number was compared (or no longer holds).
+    /// Marks a contact's safety number as verified or unverified.
     SetVerified {
         /// The contact.
         identity: IdentityKey,
-        /// Whether it was compared and is the same.
+        /// True if the safety number was compared and matched.
         verified: bool,
     },
-    /// Change the own name in cards.
+    /// Changes the user's own name in cards.
     SetOwnName {
         /// The new name; may be empty.
         name: String,
     },
-    /// Change who may see this node.
+    /// Changes this node's discoverability.
     SetVisibility(Visibility),
-    /// Change what others are told by receipts that they do not need.
+    /// Configures optional receipts.
     SetReceipts {
-        /// Whether reading a message tells its sender.
+        /// True to send read receipts.
         read: bool,
-        /// Whether somebody who asks to be a contact gets a receipt before the user
-        /// has decided.
+        /// True to send a receipt for a contact request before the user has decided on it.
         requests: bool,
     },
-    /// Change whether envelopes of others are carried.
+    /// Turns carrying of other users' envelopes on or off.
     SetCarry(bool),
-    /// The user has seen this message; sends a read receipt where that is on.
+    /// Marks a message as read, and sends a read receipt if enabled.
     MarkRead {
         /// The incoming message.
         message_id: MessageId,
     },
-    /// Stop trying to deliver a message.
+    /// Stops trying to deliver a message.
     Cancel {
         /// The outgoing message.
         message_id: MessageId,
@@ -272,7 +269,7 @@ pub enum Command {
 
 impl fmt::Debug for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // What people write, and cards and invites with their keys, is nobody's else.
+        // Redact the fields: texts, cards and invites are private.
         f.write_str(match self {
             Self::SendText { .. } => "SendText",
             Self::AddContact { .. } => "AddContact",

@@ -1,4 +1,4 @@
-//! The secrets of one profile, as the machine needs them.
+//! The secrets of one profile, as used by the state machine.
 
 use core::fmt;
 use std::sync::Arc;
@@ -10,73 +10,73 @@ use tortalk_seal::SealingSecret;
 
 use crate::records::OwnRecovery;
 
-/// A sealing key with the time in which others may seal to it.
+/// A sealing key and its validity window.
 #[derive(Debug)]
 pub struct SealingKey {
-    /// The secret half.
+    /// The secret key.
     pub secret: SealingSecret,
-    /// By our clock.
+    /// Start of the window, by our clock.
     pub not_before: UnixMillis,
-    /// By our clock; at most 28 days later.
+    /// End of the window, by our clock; at most 28 days after the start.
     pub not_after: UnixMillis,
-    /// Where it is published.
+    /// The cards that list the key.
     pub published: Published,
 }
 
-/// In which of our cards a sealing key is named. Envelopes show which key they are sealed to,
-/// so one that strangers know must not be on what contacts send.
+/// The cards that list a sealing key. Envelopes reveal which key they are sealed to, so contacts
+/// must not use a key that strangers know.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Published {
-    /// In the card for strangers.
+    /// Listed in the intro card.
     ToStrangers,
-    /// In the card for contacts, as long as a key may be.
+    /// Listed in the contact card, with the maximum lifetime.
     ToContacts,
-    /// In the card for contacts, for two days.
+    /// Listed in the contact card, valid for two days.
     ToContactsForDays,
-    /// In both: as versions did that had one kind of keys.
+    /// Listed in both cards, as in versions that had only one kind of key.
     ToAll,
 }
 
-/// A mailbox that was ours, and is used until what was sealed for it has expired.
+/// A former mailbox that stays in use until all envelopes sealed for it have expired.
 ///
-/// Removing a contact gives everybody else a new mailbox. What the others sealed
-/// before they had our new card still comes for the old one.
+/// Removing a contact rotates the contact mailbox. Envelopes that other contacts sealed before they
+/// got our new card still arrive for the old one.
 #[derive(Debug)]
 pub struct RetiredMailbox {
-    /// The key of the mailbox; it is in no card of ours any more.
+    /// The mailbox key, which our cards no longer list.
     pub secret: MailboxSecret,
-    /// By our clock: from then on it is a mailbox like any other that is not ours.
+    /// Time, by our clock, after which the mailbox is treated as foreign.
     pub until: UnixMillis,
 }
 
-/// Everything secret that the machine works with. Never `Clone`, shows nothing.
+/// All secrets that the state machine uses. Deliberately not `Clone`, and redacted in `Debug`.
 pub struct Keyring {
-    /// Who we are; links sign with it too.
+    /// Our identity key, shared with links for authentication.
     pub identity: Arc<IdentitySecret>,
-    /// Which of our devices this is.
+    /// This device's id.
     pub device_id: DeviceId,
-    /// The life of this database.
+    /// The id of this database.
     pub store_id: StoreId,
     /// The mailbox for strangers.
     pub intro_mailbox: MailboxSecret,
     /// The mailbox for contacts.
     pub contact_mailbox: MailboxSecret,
-    /// Earlier mailboxes for contacts that are still used, oldest first.
+    /// Former contact mailboxes that are still in use, oldest first.
     pub retired_mailboxes: Vec<RetiredMailbox>,
-    /// What opens what was sealed to us, oldest first; of each kind the newest is published.
+    /// Our sealing keys, oldest first. The newest of each kind is published.
     pub sealing: Vec<SealingKey>,
-    /// What contacts make stamps with.
+    /// The key with which contacts stamp envelopes.
     pub deposit_key: [u8; 32],
-    /// What the intro card's drop is encrypted under; part of the invite.
+    /// Encryption key of the intro card's drop; part of the invite.
     pub intro_read_key: [u8; 32],
-    /// What the contact card's drop is encrypted under; part of the contact card.
+    /// Encryption key of the contact card's drop; part of the contact card.
     pub contact_read_key: [u8; 32],
-    /// What cards say for the day on which the identity is lost; nothing of it is secret.
+    /// The recovery data published in cards. None of it is secret.
     pub recovery: OwnRecovery,
 }
 
 impl Keyring {
-    /// The keys that a card of this kind names, the one that is used first in front.
+    /// Returns the keys to list in a card of this kind, preferred key first.
     // req: SEA-54, SEA-55
     pub fn published(&self, kind: CardKind) -> Vec<&SealingKey> {
         let newest = |wanted| self.sealing.iter().rev().find(|key| key.published == wanted);
@@ -88,7 +88,7 @@ impl Keyring {
         for_days.into_iter().chain(lasting).collect()
     }
 
-    /// The secret for an envelope's `key_id`.
+    /// Returns the secret for an envelope's `key_id`.
     pub fn sealing_secret(&self, key_id: KeyId) -> Option<&SealingSecret> {
         self.sealing.iter().map(|key| &key.secret).find(|secret| secret.is_named(key_id))
     }

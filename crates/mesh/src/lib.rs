@@ -1,8 +1,8 @@
-//! Gossip and delivery as a machine without sockets, clocks or files.
+//! Gossip and delivery as a sans-IO state machine.
 //!
-//! [`Mesh`] is told what happened ([`Input`]) and answers what to do about it
-//! ([`Ready`]). It never reads a clock, draws randomness of its own, opens a
-//! socket or writes a file; whoever drives it does, in this order:
+//! [`Mesh`] consumes events ([`Input`]) and returns the actions to take ([`Ready`]). It never reads
+//! a clock, generates its own randomness, opens a socket or writes a file. The driver does, in this
+//! order:
 //!
 //! ```text
 //! begin a transaction
@@ -12,27 +12,26 @@
 //! only now: send, answer, show, dial
 //! ```
 //!
-//! That order is the first promise of torTalk (spec/gossip.md, GSP-01): nothing
-//! is said to a peer or a person before the disk has it. When the commit fails,
-//! everything that was made ready is thrown away together with the machine,
-//! which is built anew from the store.
+//! This order is torTalk's primary guarantee (spec/gossip.md, GSP-01): nothing reaches a peer or
+//! the user before it is on disk. If the commit fails, the driver discards all pending actions and
+//! the state machine, and rebuilds it from the store.
 //!
-//! Whatever happens goes through [`Mesh`], which joins these parts. Each has its state to itself,
-//! and imports and calls only those before it; what a later one has to know is returned to it.
+//! [`Mesh`] combines the components below. Each owns its state and imports and calls only those
+//! listed before it. Results that a later component needs are returned to it.
 //!
-//! | part | its state | what it does |
+//! | component | state | responsibility |
 //! |---|---|---|
-//! | `people` | contacts, requests, our own cards | says who may talk to us |
-//! | `links` | who is connected, whom to dial | lets peers in and hands envelopes over |
-//! | `relays` | what lies and waits there | leaves, fetches, and reads cards |
-//! | `carrying` | what is held for others | passes it on, and copies of ours |
-//! | `messages` | what waits for its time or a receipt | a message's life |
-//! | `relations` | who is owed our card, copies of us | asks, accepts, blocks, signs our cards |
-//! | `incoming` | none | takes in what links and relays bring |
+//! | `people` | contacts, requests, own cards | decides who may talk to us |
+//! | `links` | connected peers, dial targets | admits peers, hands over envelopes |
+//! | `relays` | stored and pending deposits | deposits, pulls, fetches cards |
+//! | `carrying` | envelopes held for others | forwards them and copies of ours |
+//! | `messages` | pending retries and receipts | message lifecycle |
+//! | `relations` | pending card updates, clones | requests, accepts, blocks, signs cards |
+//! | `incoming` | none | dispatches input from links and relays |
 //!
-//! Below them stand the four sides of the machine ([`input`], [`ready`], [`mod@write`], [`read`],
-//! with [`relay`] for what passes to and from relays), one input being dealt with (`step`), by
-//! whose time (`clocks`), and how far a message is ([`delivery`]).
+//! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
+//! [`read`], plus [`relay`] for relay traffic), the context of one input (`step`), wall-clock
+//! tracking (`clocks`) and delivery states ([`delivery`]).
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

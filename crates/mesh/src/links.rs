@@ -1,6 +1,6 @@
-//! Who is connected: links that come and go; which of them are let in (`admission`), what their
-//! ends say of themselves (`greeting`, `shown`), who is found and dialled (`discovery`, `hints`,
-//! `onions`), and what is handed to them (`handover`, `direct_first`).
+//! Connected peers: link lifecycle, admission (`admission`), what peers report about themselves
+//! (`greeting`, `shown`), discovery and dialling (`discovery`, `hints`, `onions`), and envelope
+//! handover (`handover`, `direct_first`).
 
 mod admission;
 mod direct_first;
@@ -35,7 +35,7 @@ use discovery::{Beacons, Dials, Instances};
 use hints::Acquainted;
 use onions::Onions;
 
-/// All links, and the ways to get more.
+/// All open links, and the discovery and dialling state.
 pub(crate) struct Links {
     open: BTreeMap<LinkId, Link>,
     dials: Dials,
@@ -79,32 +79,32 @@ impl Links {
         self.open.values_mut()
     }
 
-    /// What this node is called now.
+    /// Returns this node's current instance id.
     pub(crate) const fn own_name(&self) -> InstanceId {
         self.instances.now()
     }
 
-    /// Whether this node is or was called so.
+    /// Returns true if `name` is a current or former instance id of this node.
     pub(crate) fn is_own_name(&self, name: InstanceId) -> bool {
         self.instances.is_own(name)
     }
 
-    /// This node is called otherwise from now on.
+    /// Switches this node to a new instance id.
     pub(crate) fn rename(&mut self, name: InstanceId) {
         self.instances.renew(name);
     }
 
-    /// Whether a beacon is to be sent now.
+    /// Returns true if a beacon should be sent now.
     pub(crate) fn is_beacon_due(&mut self, now: MonoMillis, entropy: &mut dyn Entropy) -> bool {
         self.beacons.due(now, entropy)
     }
 
-    /// When the next one is.
+    /// Returns when the next beacon is due.
     pub(crate) const fn next_beacon(&self) -> MonoMillis {
         self.beacons.deadline()
     }
 
-    /// Where our onion service is, if there is one.
+    /// Returns our onion service's address, if any.
     pub(crate) const fn own_onion(&self) -> Option<&OnionAddress> {
         self.onions.own.as_ref()
     }
@@ -119,22 +119,22 @@ impl Links {
     }
 }
 
-/// What a link is still for.
+/// The lifecycle state of a link.
 #[derive(Clone, Copy)]
 pub(crate) enum Duty {
-    /// Everything.
+    /// In normal use.
     Full,
-    /// A duplicate of another link: only what is unacknowledged.
+    /// A duplicate of another link, draining its unacknowledged envelopes.
     Retiring { since: MonoMillis },
-    /// Nothing: `Bye` is said, the end will be told. What still comes is ignored.
+    /// `Bye` was sent and the link is about to go down. Further input is ignored.
     Closing,
 }
 
-/// One link that is up.
+/// State of an established link.
 pub(crate) struct Link {
     pub(crate) id: LinkId,
     pub(crate) role: Role,
-    /// What we were called when it came up.
+    /// Our instance id when the link came up.
     pub(crate) own: InstanceId,
     pub(crate) peer: PeerAuth,
     pub(crate) handshake_hash: [u8; 64],
@@ -142,45 +142,44 @@ pub(crate) struct Link {
     pub(crate) up_at: MonoMillis,
     /// Mailboxes whose keys the peer has proved to hold.
     pub(crate) proved: Vec<MailboxKey>,
-    /// The peer's clock, by its last hello.
+    /// The peer's clock, from its last hello.
     pub(crate) clock: Option<PeerClock>,
-    /// The peer's store, by its last hello.
+    /// The peer's store id, from its last hello.
     store_id: Option<StoreId>,
-    /// The peer's card that says most, of those seen on this link.
+    /// The peer's card that supersedes all others seen on this link.
     pub(crate) card: Option<Card>,
-    /// The sequences of our card for strangers and of that for contacts that the
-    /// peer was last shown.
+    /// Sequences of our intro card and contact card last sent to the peer.
     pub(crate) shown: [Option<u64>; 2],
-    /// Cards of strangers cost signatures to check.
+    /// Rate limit for cards, whose signatures are costly to verify.
     pub(crate) cards: Budget,
     pub(crate) opens: Budget,
-    /// The peer is ready to take envelopes.
+    /// True if the peer is ready to receive envelopes.
     pub(crate) pulled: bool,
-    /// Since when.
+    /// When the peer became ready.
     pub(crate) ready_at: Option<MonoMillis>,
-    /// The peer was ready long enough for what is its own to have gone to it alone.
+    /// True if the direct-first period after the peer became ready has passed.
     pub(crate) direct_over: bool,
-    /// The peer's `Pull` is not answered yet.
+    /// True if the peer's `Pull` is still unanswered.
     pub(crate) pull_unanswered: bool,
-    /// The store may hold envelopes for this peer that were not handed over.
+    /// True if the store may hold envelopes for this peer that were not handed over.
     pub(crate) backlog: bool,
-    /// Held for this peer and not to be handed over as things stand: refused on
-    /// this link, or for a mailbox that is not proved.
+    /// Envelopes for this peer that are skipped for now: rejected on this link, or addressed to an
+    /// unproved mailbox.
     pub(crate) aside: BTreeSet<EnvelopeId>,
     /// Handed over and not acknowledged.
     pub(crate) unacked: BTreeMap<EnvelopeId, Unacked>,
     pub(crate) unacked_bytes: usize,
     pub(crate) unacked_max: usize,
-    /// When the peer last acknowledged something, or was first handed what it has not
-    /// acknowledged; none while it owes nothing.
+    /// Start of the acknowledgement timeout: the peer's last acknowledgement, or the first
+    /// unacknowledged handover. `None` if nothing is outstanding.
     pub(crate) owes_since: Option<MonoMillis>,
-    /// The peer asked to be left alone until then.
+    /// Time until which the peer asked us to back off.
     pub(crate) retry_at: Option<MonoMillis>,
-    /// Envelopes that the peer announced and did not send yet.
+    /// Number of envelopes announced by the peer's open `Push`.
     pub(crate) push_open: Option<u32>,
-    /// Envelopes of this peer that were no envelopes.
+    /// Number of malformed envelopes from this peer.
     pub(crate) malformed: u32,
-    /// It ends for a fault of the protocol.
+    /// True if the link is closing because of a protocol error.
     pub(crate) at_fault: bool,
     pub(crate) duty: Duty,
 }
@@ -227,7 +226,7 @@ impl Link {
         }
     }
 
-    /// Whether envelopes may be handed over on this link at all.
+    /// Returns true if envelopes may be handed over on this link.
     pub(crate) const fn takes_envelopes(&self) -> bool {
         self.pulled && matches!(self.duty, Duty::Full)
     }
@@ -244,7 +243,7 @@ impl Link {
         matches!(self.duty, Duty::Closing)
     }
 
-    /// Whatever there is for the peer may be handed over (again) from now on.
+    /// Schedules a rescan of the backlog, including skipped envelopes.
     pub(crate) fn look_again(&mut self) {
         self.backlog = true;
         self.aside.clear();
@@ -259,7 +258,7 @@ impl Link {
         [retire, silent, self.retry_at].into_iter().flatten().min()
     }
 
-    /// The instance id of whoever dialled.
+    /// Returns the initiator's instance id.
     const fn initiator(&self) -> InstanceId {
         match self.role {
             Role::Initiator => self.own,
@@ -268,21 +267,21 @@ impl Link {
     }
 }
 
-/// Somebody who is linked, for the list of people nearby.
+/// A linked peer, for the nearby list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Nearby {
-    /// Who.
+    /// The peer's identity.
     pub identity: IdentityKey,
-    /// The contact's name, or what a stranger's card says; empty until it came.
+    /// The contact's name, or the name on a stranger's card. Empty until the card arrives.
     pub name: String,
-    /// Whether they are an accepted contact.
+    /// True if the peer is an accepted contact.
     pub contact: bool,
-    /// Whether they have accepted us.
+    /// True if the peer has accepted us.
     pub accepted_us: bool,
 }
 
 impl Mesh {
-    /// Everybody who is linked, each identity once.
+    /// Returns all linked peers, one entry per identity.
     pub fn nearby(&self) -> Vec<Nearby> {
         let mut people = BTreeMap::new();
         for link in self.links.values() {
@@ -300,7 +299,7 @@ impl Mesh {
         people.into_values().collect()
     }
 
-    /// Lets a link in and greets its peer, or ends it. Whether it is in.
+    /// Admits a link and greets its peer, or closes it. Returns true if admitted.
     pub(crate) fn admit<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) -> bool {
         let id = link.id;
         if let Some(refusal) = self.refuses(&link) {
@@ -323,7 +322,7 @@ impl Mesh {
         if first {
             let contact = self.people.is_accepted(&identity);
             step.ready.events.push(Event::PeerUp { identity, contact });
-            // Who comes over Tor is no neighbour, and no beacon is to tell of them.
+            // A peer over Tor is not a neighbour, and beacon timing must not reveal it.
             if is_near {
                 self.links.beacons.neighbourhood_changed(step.now.mono);
             }
@@ -334,7 +333,7 @@ impl Mesh {
         true
     }
 
-    /// Forgets a link that has ended; with whom it was.
+    /// Removes a closed link and returns its peer's identity.
     pub(crate) fn forget_link<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -344,7 +343,7 @@ impl Mesh {
         let identity = gone.peer.identity;
         let mut linked_still = false;
         for link in self.links.values_mut().filter(|link| link.peer.identity == identity) {
-            // What was on its way on the lost link goes over this one.
+            // Resend over this link whatever was in flight on the lost one.
             link.backlog = true;
             linked_still = true;
         }

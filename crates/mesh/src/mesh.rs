@@ -1,4 +1,4 @@
-//! The machine itself: its state and where each input goes.
+//! The top-level state machine and its input dispatch.
 
 use std::sync::Arc;
 
@@ -25,34 +25,32 @@ use crate::relays::Relays;
 use crate::step::Step;
 use crate::write::Write;
 
-/// The machine is woken at least this often, so that a wall clock that jumps is
-/// noticed soon.
+/// Maximum interval between ticks, so that wall-clock jumps are detected promptly.
 const TICK_MAX_MS: u64 = 60_000;
 
-/// How the machine is to behave; what the user's settings say.
+/// Configuration of the state machine, from the user's settings.
 #[derive(Debug, Clone)]
 pub struct MeshConfig {
-    /// The own name in cards; may be empty.
+    /// The user's name in cards; may be empty.
     pub name: String,
-    /// Who may see this node.
+    /// This node's discoverability.
     pub visibility: Visibility,
-    /// Whether reading a message tells its sender.
+    /// True to send read receipts.
     pub read_receipts: bool,
-    /// Whether somebody who asks to be a contact gets a receipt before the user
-    /// has decided.
+    /// True to send a receipt for a contact request before the user has decided on it.
     pub request_receipts: bool,
-    /// Whether envelopes of others are carried. What is held already stays held.
+    /// True to carry other users' envelopes. Envelopes already held are kept either way.
     pub carry: bool,
-    /// What this node is called when the machine begins.
+    /// The initial instance id.
     pub instance_id: InstanceId,
-    /// Where our mailboxes are kept, the best first; those beyond four are not used.
+    /// Relays that host our mailboxes, in order of preference. Only the first four are used.
     pub relays: Vec<RelayAddress>,
-    /// The user has set relays whose keys are not known yet, so that they are not
-    /// among the former: none of an invite is taken instead.
+    /// True if the user has configured relays that are missing from `relays` because their keys are
+    /// not known yet. No relay from an invite is adopted in their place.
     pub awaits_relays: bool,
 }
 
-/// The protocol machine of one node.
+/// The protocol state machine of one node.
 pub struct Mesh {
     pub(crate) keyring: Arc<Keyring>,
     pub(crate) config: MeshConfig,
@@ -70,10 +68,11 @@ pub struct Mesh {
 }
 
 impl Mesh {
-    /// Builds the machine from what the store holds.
+    /// Builds the state machine from the store.
     ///
     /// # Errors
-    /// When the store cannot be read.
+    ///
+    /// If the store cannot be read.
     pub fn new<R: Read>(
         keyring: Arc<Keyring>,
         config: MeshConfig,
@@ -106,11 +105,12 @@ impl Mesh {
         Ok(mesh)
     }
 
-    /// Deals with one thing that happened.
+    /// Handles one input.
     ///
     /// # Errors
-    /// When the store cannot be read; the machine is to be built anew then, and
-    /// everything of the open transaction thrown away.
+    ///
+    /// If the store cannot be read. The driver must then roll back the open transaction and rebuild
+    /// the state machine.
     pub fn handle<R: Read>(
         &mut self,
         input: Input,
@@ -157,7 +157,8 @@ impl Mesh {
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
         }
-        // Before the driver settles: lists of the store have then what is sealed here.
+        // Do this before the driver settles, so that store queries there include what is sealed
+        // here.
         self.give_cards(&mut step, is_woken)?;
         self.take_next_steps(&mut step)?;
         self.follow_for_onions(&step);
@@ -165,13 +166,14 @@ impl Mesh {
         Ok(step.ready)
     }
 
-    /// Does what is done once for many inputs: receipts, handing over, beacons.
+    /// Performs the work that is batched across inputs: receipts, handovers and beacons.
     ///
-    /// The driver calls it before each commit, after applying the writes of
-    /// every [`Mesh::handle`] in it.
+    /// The driver calls it before each commit, after applying the writes of every [`Mesh::handle`]
+    /// call in the transaction.
     ///
     /// # Errors
-    /// As [`Mesh::handle`].
+    ///
+    /// See [`Mesh::handle`].
     pub fn settle<R: Read>(&mut self, now: Now, store: &R) -> Result<Ready, R::Error> {
         let mut step = Step::new(now, store);
         self.notice_clocks_of_others(now);
@@ -190,7 +192,7 @@ impl Mesh {
         Ok(step.ready)
     }
 
-    /// When [`Input::Tick`] is due at the latest.
+    /// Returns the latest time for the next [`Input::Tick`].
     pub fn next_deadline(&self, now: Now) -> MonoMillis {
         let until_due =
             self.messages.next_due().map_or(u64::MAX, |due| due.0.saturating_sub(now.wall.0));
@@ -283,14 +285,14 @@ impl Mesh {
         Ok(())
     }
 
-    /// Notices when our wall clock was set, and when the computer has woken.
+    /// Handles wall-clock jumps and resumption from suspend.
     fn notice_clock<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         if self.clock.has_woken(step.now.mono) {
             self.address_up(step);
         }
         let Some(set_by) = self.clock.look(step.now) else { return Ok(()) };
-        // What is known of the clocks of others was reckoned by the one that is gone. A
-        // jump forward may be a sleep in which no clock of ours ran, and says nothing.
+        // Contacts' clock offsets are relative to our old clock. A forward jump may be a suspend
+        // during which the monotonic clock stopped, so it cannot be used to correct them.
         for known in self.people.all_mut() {
             let offset_ms = known.clock_offset_ms.filter(|_| set_by < 0);
             known.clock_offset_ms = offset_ms.map(|offset| offset.saturating_sub(set_by));
@@ -303,5 +305,5 @@ impl Mesh {
     }
 }
 
-/// What a command came to.
+/// The result of a command.
 pub(crate) type CommandResult = Result<Outcome, CommandError>;

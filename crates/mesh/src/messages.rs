@@ -1,6 +1,6 @@
-//! A message's life: `sending` (and `ahead` of it), what is answered on its way (`at_peers`,
-//! `at_relays`), `receipts`; what did not come (`chains`), and what is done next for what did not
-//! arrive (`next`, `retry`).
+//! Message lifecycle: sending (`sending`, `ahead`), acknowledgements in transit (`at_peers`,
+//! `at_relays`), `receipts`, gaps in incoming messages (`chains`), and scheduling of undelivered
+//! messages (`next`, `retry`).
 
 mod ahead;
 mod at_peers;
@@ -19,13 +19,13 @@ use ahead::Ahead;
 use next::Considering;
 use receipts::Receipts;
 
-/// What is remembered of messages beside those in the store.
+/// In-memory message state that supplements the store.
 pub(crate) struct Messages {
-    /// Contacts of whose chains something may be missing.
+    /// Contacts whose chains may have gaps.
     with_gaps: BTreeSet<IdentityKey>,
     ahead: Ahead,
     receipts: Receipts,
-    /// When messages were last sealed again for a carrier's clock.
+    /// When each message was last resealed for a carrier's clock.
     sealed_for_clock: BTreeMap<MessageId, MonoMillis>,
     next_due: Option<UnixMillis>,
     considering: Considering,
@@ -46,17 +46,17 @@ impl Messages {
         }
     }
 
-    /// Nothing is confirmed to them any more.
+    /// Drops the pending receipts for a contact.
     pub(crate) fn forget_receipts(&mut self, to: &IdentityKey) {
         self.receipts.forget(to);
     }
 
-    /// When something is to be done for a message by time alone.
+    /// Returns when the next timed retry is due.
     pub(crate) const fn next_due(&self) -> Option<UnixMillis> {
         self.next_due
     }
 
-    /// Whether everything that was to be considered has been.
+    /// Returns true if no message is waiting to be re-evaluated.
     pub(crate) fn is_considered(&self) -> bool {
         self.considering.is_over()
     }

@@ -1,5 +1,5 @@
-//! Who is known, what they are called, who asks to be, and how they know us. What leads to a
-//! change of it is in `relations`.
+//! The contact book: contacts, their names, pending requests and our own cards. The flows that
+//! change it are in `relations`.
 
 mod book;
 mod known;
@@ -18,25 +18,25 @@ use crate::write::{Contact, Standing};
 use book::Book;
 pub(crate) use known::{CardSource, Known};
 
-/// Of each we have one card, in this order.
+/// The kinds of our own cards, in storage order.
 pub(crate) const KINDS: [CardKind; 2] = [CardKind::Intro, CardKind::Contact];
 
-/// Where a kind stands among [`KINDS`].
+/// Returns the index of `kind` in [`KINDS`].
 pub(crate) const fn place(kind: CardKind) -> usize {
     kind.to_byte() as usize
 }
 
-/// Everybody who is known, and ourselves as they know us.
+/// All known users, and our own cards.
 pub(crate) struct People {
     contacts: Book,
-    /// Those that wait for the user, as the store has them.
+    /// Pending contact requests, mirroring the store.
     requests: BTreeMap<IdentityKey, ContactRequest>,
-    /// The newest, in the order of [`KINDS`].
+    /// Our newest cards, in the order of [`KINDS`].
     own_cards: Option<[Card; 2]>,
 }
 
 impl People {
-    /// As the store has them.
+    /// Loads the contact book from the store.
     pub(crate) fn load<R: Read>(store: &R) -> Result<Self, R::Error> {
         let parse = |bytes: Vec<u8>| Card::parse(&bytes).ok();
         let both = |(intro, contact)| Some([parse(intro)?, parse(contact)?]);
@@ -48,17 +48,17 @@ impl People {
         })
     }
 
-    /// Somebody who is a contact, or was turned away.
+    /// Returns a contact or blocked user.
     pub(crate) fn get(&self, identity: &IdentityKey) -> Option<&Known> {
         self.contacts.get(identity)
     }
 
-    /// The same, for everything but their name.
+    /// Returns a mutable entry. Must not be used to change the name.
     pub(crate) fn get_mut(&mut self, identity: &IdentityKey) -> Option<&mut Known> {
         self.contacts.get_mut(identity)
     }
 
-    /// All of them, in the order of their identities.
+    /// Returns all entries, ordered by identity.
     pub(crate) fn all(&self) -> impl ExactSizeIterator<Item = &Known> {
         self.contacts.values()
     }
@@ -67,19 +67,19 @@ impl People {
         self.contacts.values_mut()
     }
 
-    /// Who they are.
+    /// Returns the identities of all entries.
     pub(crate) fn ids(&self) -> impl Iterator<Item = IdentityKey> {
         self.contacts.keys().copied()
     }
 
-    /// The accepted contact who follows this one in that order, or the first.
+    /// Returns the next accepted contact after `after` in identity order, or the first one.
     pub(crate) fn accepted_after(&self, after: Option<IdentityKey>) -> Option<IdentityKey> {
         let from = after.map_or(Bound::Unbounded, Bound::Excluded);
         let mut rest = self.contacts.range((from, Bound::Unbounded)).map(|(identity, _)| *identity);
         rest.find(|identity| self.is_accepted(identity))
     }
 
-    /// Somebody is known from now on, or another one under the same key.
+    /// Inserts or replaces an entry.
     pub(crate) fn insert(&mut self, identity: IdentityKey, known: Known) {
         self.contacts.insert(identity, known);
     }
@@ -88,7 +88,7 @@ impl People {
         self.contacts.remove(identity)
     }
 
-    /// They are called so from now on.
+    /// Sets a contact's name.
     pub(crate) fn call(&mut self, identity: &IdentityKey, name: &str) {
         self.contacts.call(identity, name);
     }
@@ -105,12 +105,12 @@ impl People {
         self.get(identity).map(|known| known.contact.standing)
     }
 
-    /// What has become of somebody's identity, if it is nobody's any more.
+    /// Returns why the identity was retired, if it was.
     pub(crate) fn ended(&self, identity: &IdentityKey) -> Option<Ended> {
         self.get(identity)?.contact.recovery.ended
     }
 
-    /// That of somebody who waits for the user to decide about them.
+    /// Returns the pending contact request from `identity`.
     pub(crate) fn request_of(&self, identity: &IdentityKey) -> Option<&ContactRequest> {
         self.requests.get(identity)
     }
@@ -119,7 +119,7 @@ impl People {
         self.requests.values()
     }
 
-    /// It takes the place of an earlier one of theirs.
+    /// Inserts a request, replacing any earlier one from the same identity.
     pub(crate) fn put_request(&mut self, request: ContactRequest) {
         self.requests.insert(request.identity, request);
     }
@@ -128,17 +128,17 @@ impl People {
         self.requests.remove(identity)
     }
 
-    /// Our card of this kind, as others are shown it.
+    /// Returns our current card of this kind.
     pub(crate) fn own_card(&self, kind: CardKind) -> Option<&Card> {
         self.own_cards.as_ref().map(|cards| &cards[place(kind)])
     }
 
-    /// Its sequence, 0 without one.
+    /// Returns the sequence of our card of this kind, or 0 if there is none.
     pub(crate) fn own_seq(&self, kind: CardKind) -> u64 {
         self.own_card(kind).map_or(0, Card::seq)
     }
 
-    /// These are ours from now on; those that were.
+    /// Replaces our cards and returns the previous ones.
     pub(crate) const fn replace_own_cards(
         &mut self,
         cards: Option<[Card; 2]>,
@@ -148,22 +148,22 @@ impl People {
 }
 
 impl Mesh {
-    /// The own identity.
+    /// Returns our identity.
     pub fn me(&self) -> IdentityKey {
         self.keyring.identity.public()
     }
 
-    /// A contact as the machine sees it now.
+    /// Returns the current in-memory state of a contact.
     pub fn contact(&self, identity: &IdentityKey) -> Option<&Contact> {
         self.people.get(identity).map(|known| &known.contact)
     }
 
-    /// Everybody who asks to be a contact.
+    /// Returns all pending contact requests.
     pub fn requests(&self) -> impl Iterator<Item = &ContactRequest> {
         self.people.requests()
     }
 
-    /// Our card for contacts, once [`crate::Input::Started`] was handled.
+    /// Returns our contact card, available once [`crate::Input::Started`] has been handled.
     pub fn own_contact_card(&self) -> Option<&Card> {
         self.people.own_card(CardKind::Contact)
     }

@@ -1,4 +1,4 @@
-//! What the machine answers.
+//! Outputs of the state machine.
 
 use core::fmt;
 use core::net::SocketAddr;
@@ -16,36 +16,35 @@ use crate::records::ContactRequest;
 use crate::relay::{RelayAction, RelayDown};
 use crate::write::{Contact, IncomingMessage, Write};
 
-/// Everything that one input leads to.
+/// All effects of one input.
 ///
-/// `writes` are committed first; nothing of the rest leaves the driver before
-/// that (GSP-01).
+/// The driver commits `writes` first and performs nothing else before that (GSP-01).
 #[derive(Debug, Default)]
 pub struct Ready {
-    /// To be applied in this order, in the transaction that is open.
+    /// Writes to apply in order, in the open transaction.
     pub writes: Vec<Write>,
-    /// To be done to links after the commit, in this order.
+    /// Link actions to perform in order after the commit.
     pub links: Vec<LinkAction>,
-    /// To be done with relays after the commit, in this order.
+    /// Relay actions to perform in order after the commit.
     pub relays: Vec<RelayAction>,
-    /// To be told to whoever asked, after the commit.
+    /// Command answers to send after the commit.
     pub answers: Vec<Answer>,
-    /// To be shown to the user, after the commit.
+    /// Events to show to the user after the commit.
     pub events: Vec<Event>,
-    /// Addresses to connect to, after the commit.
+    /// Addresses to dial after the commit.
     pub dials: Vec<Dial>,
-    /// Contacts to connect with over Tor, after the commit.
+    /// Contacts to dial over Tor after the commit.
     pub onion_dials: Vec<OnionDial>,
-    /// Who may open our onion service from then on, where that has changed.
+    /// The new access list of our onion service, if it has changed.
     pub access: Option<Access>,
-    /// Who may recognise us on links from then on, where that has changed.
+    /// The new set of users who can recognise us on links, if it has changed.
     pub acquaintances: Option<Arc<Acquaintances>>,
-    /// Whether a beacon is due on every interface.
+    /// True if a beacon is due on every interface.
     pub beacon: bool,
 }
 
 impl Ready {
-    /// Appends what another input led to; order is kept.
+    /// Appends the effects of another input, preserving order.
     pub fn merge(&mut self, other: Self) {
         self.writes.extend(other.writes);
         self.links.extend(other.links);
@@ -60,87 +59,87 @@ impl Ready {
     }
 }
 
-/// Something to be done to a link.
+/// An action on a link.
 #[derive(Debug, Clone, PartialEq)]
 pub enum LinkAction {
-    /// Let the peer of an accepted connection in: answer its authentication.
+    /// Admits the peer of an inbound connection by answering its authentication.
     Admit(LinkId),
-    /// Send a frame.
+    /// Sends a frame.
     Send(LinkId, Frame),
-    /// Send what is queued and then `Bye` with this reason, and close.
+    /// Flushes the queue, sends `Bye` with this reason and closes.
     Close(LinkId, ByeReason),
-    /// Close without another byte (a peer that is not to learn who is here).
+    /// Closes without sending anything, so that the peer does not learn our identity.
     Drop(LinkId),
 }
 
-/// An address to connect to.
+/// A request to dial an address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Dial {
-    /// Where.
+    /// The address to dial.
     pub address: SocketAddr,
-    /// Who may learn there that it was us.
+    /// The responders to whom we may reveal our identity.
     pub audience: Audience,
 }
 
-/// To whom a dial may say who we are.
+/// The responders to whom a dial may reveal our identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
-    /// To whoever answers.
+    /// Any responder.
     Anyone,
-    /// To those alone who show that they are one of [`Ready::acquaintances`]. Where nobody does,
-    /// [`crate::Input::Unrecognised`] says that the dial has ended.
+    /// Only a responder recognised as one of [`Ready::acquaintances`]. Otherwise the dial ends with
+    /// [`crate::Input::Unrecognised`].
     Contacts,
 }
 
-/// A contact's onion service to connect to. [`crate::Input::OnionDialled`] says when it has
-/// ended.
+/// A request to dial a contact's onion service. [`crate::Input::OnionDialled`] reports its end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OnionDial {
-    /// Whose it is.
+    /// The service's owner.
     pub contact: IdentityKey,
-    /// Its public key.
+    /// The service's public key.
     pub public: [u8; 32],
-    /// Its virtual port.
+    /// The service's virtual port.
     pub port: u16,
 }
 
 /// The answer to a [`crate::Command`].
 #[derive(Debug)]
 pub struct Answer {
-    /// Which request it answers.
+    /// The request being answered.
     pub request: RequestId,
-    /// What came of it.
+    /// The command's result.
     pub outcome: Result<Outcome, CommandError>,
 }
 
-/// What came of a command that was carried out.
+/// The result of a successful command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
-    /// It is done.
+    /// The command has completed.
     Done,
-    /// The text is durable under this id; its state follows in events.
+    /// The text is stored durably under this id. State changes follow as events.
     Queued {
         /// The new message.
         message_id: MessageId,
-        /// Its first state.
+        /// Its initial state.
         state: DeliveryState,
     },
-    /// The contact as it stands now.
+    /// The contact that was added or changed.
     Contact(IdentityKey),
-    /// The same, and it is not called as was wanted: another contact is.
+    /// The contact was added or changed, but under a different name because the requested one is
+    /// taken.
     ContactOfOtherName {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// The name that was wanted.
+        /// The requested name.
         wanted: String,
     },
 }
 
-/// Why a command was not carried out; nothing has changed then.
+/// Error from a command. Nothing was changed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CommandError {
-    /// Nobody of this identity is among the contacts.
+    /// The identity is not a contact.
     #[error("this person is not a contact yet: add them first")]
     NotAContact,
     /// The identity is our own.
@@ -149,44 +148,44 @@ pub enum CommandError {
     /// The contact is blocked.
     #[error("this contact is blocked: unblock them first")]
     Blocked,
-    /// The identity is nobody's any more: its recovery key has said so.
+    /// The identity was retired by its recovery key.
     #[error("this identity has been revoked by its owner because it was lost or stolen")]
     GivenUp,
-    /// Text over the limit.
+    /// The text exceeds the size limit.
     #[error("the message is too long ({len} bytes, limit {limit}): send it in parts")]
     TextTooLong {
-        /// Bytes of the text.
+        /// The text's size in bytes.
         len: usize,
-        /// Bytes that fit.
+        /// The limit in bytes.
         limit: usize,
     },
-    /// Text without a character.
+    /// The text is empty.
     #[error("the message is empty")]
     TextEmpty,
-    /// A name that is no name.
+    /// The name is invalid.
     #[error("{0}")]
     Name(#[from] NameError),
     /// A contact's name may not be empty.
     #[error("the contact name is empty: enter a name")]
     NameEmpty,
-    /// The bytes are no card, or its signature does not hold.
+    /// The card is malformed or its signature is invalid.
     #[error("the file is not a valid contact card: {0}")]
     Card(String),
-    /// The card is older than the one at hand.
+    /// The card is older than the stored one.
     #[error("you already have a newer card for this contact")]
     CardOutdated,
-    /// The card is dated further ahead than our clock lets it be.
+    /// The card is dated too far ahead of our clock.
     #[error("this card is dated more than two days ahead of this computer's clock")]
     CardAhead,
-    /// Nobody of this identity asks to be a contact.
+    /// There is no pending request from this identity.
     #[error("no contact request from this torTalk number")]
     NoSuchRequest,
-    /// What is said with a request is over its limit.
+    /// The contact request's text exceeds the size limit.
     #[error("the contact request is too long ({len} bytes, limit {limit}): shorten the text")]
     RequestTooLong {
-        /// Bytes of the text.
+        /// The text's size in bytes.
         len: usize,
-        /// Bytes that fit.
+        /// The limit in bytes.
         limit: usize,
     },
     /// No such message.
@@ -194,167 +193,166 @@ pub enum CommandError {
     NoSuchMessage,
 }
 
-/// Something that happened and that a user interface shows.
+/// An event for the user interface.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Event {
-    /// A message came and is durable here.
+    /// A message was received and stored durably.
     Received(Box<IncomingMessage>),
-    /// A message's state has changed, and the evidence for it is durable.
+    /// A message's state has changed, and the evidence is stored durably.
     StateChanged {
         /// The outgoing message.
         message_id: MessageId,
         /// Its recipient.
         contact: IdentityKey,
-        /// The state.
+        /// The new state.
         state: DeliveryState,
-        /// When, by our clock.
+        /// Time of the change, by our clock.
         at: UnixMillis,
     },
-    /// Somebody who proved this identity is linked.
+    /// An authenticated peer is now linked.
     PeerUp {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// Whether they are an accepted contact.
+        /// True if the peer is an accepted contact.
         contact: bool,
     },
-    /// Nobody of this identity is linked any more.
+    /// The last link to this identity has closed.
     PeerDown {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
     },
-    /// A linked person's card was read: their name for the list of people nearby.
+    /// A linked peer's card arrived, providing their name for the nearby list.
     PeerNamed {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// The name that they give themselves.
+        /// The name on their card.
         name: String,
     },
-    /// A stranger who is linked has accepted us as a contact.
+    /// A linked stranger has accepted us as a contact.
     WantsContact {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// The name that they give themselves.
+        /// The name on their card.
         name: String,
     },
-    /// Somebody asks to be a contact, or asks anew.
+    /// A new or updated contact request arrived.
     ContactRequest(Box<ContactRequest>),
     /// A contact was added or changed.
     ContactChanged(Box<Contact>),
-    /// A contact has lost their key, or it was stolen, and has another identity now: they have
-    /// proved it with what stands on their paper. Conversation and name are the same, and the
-    /// safety number is to be compared anew.
+    /// A contact whose key was lost or stolen has proved a new identity with their recovery code.
+    /// The conversation and name are kept, but the safety number must be compared again.
     ContactMoved {
-        /// Who they are now.
+        /// The new identity.
         identity: IdentityKey,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
-        /// Who they were.
+        /// The previous identity.
         before: IdentityKey,
     },
-    /// A contact has given up their identity, and has no other: whoever comes with it is
-    /// somebody else.
+    /// A contact has revoked their identity without a successor. Anyone who still uses it is an
+    /// impostor.
     ContactRevoked {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// What the user calls them.
+        /// The contact's local name.
         name: String,
     },
-    /// Somebody else, too, has proved with a contact's paper that they have taken the place of
-    /// an earlier identity: one of the two has stolen it. Nothing has changed.
+    /// A second identity has claimed to succeed a contact's earlier identity with the same recovery
+    /// code, so one of the two has stolen it. Nothing was changed.
     PlaceClaimed {
         /// The contact.
         identity: IdentityKey,
-        /// Who else says so.
+        /// The second claimant.
         by: IdentityKey,
     },
-    /// A contact has another name than was wanted, because somebody else is called so.
+    /// A contact was given a different name because the requested one is taken.
     NameTaken {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
-        /// What they are called.
+        /// The assigned name.
         name: String,
-        /// What they, or the user, wanted them to be called.
+        /// The name requested by the contact or the user.
         wanted: String,
     },
-    /// So many messages of a contact have not come; 0 when all are here.
+    /// The number of messages missing from a contact has changed; 0 means that all have arrived.
     Gap {
-        /// Who wrote them.
+        /// The sender.
         contact: IdentityKey,
-        /// How many.
+        /// The number of missing messages.
         missing: u64,
     },
-    /// A contact has asked for messages that they had confirmed: these went out once more.
-    /// Another device of theirs asks so, or whoever has their key.
+    /// Messages that a contact had already confirmed were resent at their request. Such a request
+    /// comes from another device of theirs, or from someone who has their key.
     SentAgain {
-        /// Who asked.
+        /// The requester.
         contact: IdentityKey,
-        /// How many went.
+        /// The number of messages resent.
         count: u64,
     },
-    /// A contact writes so much that not all of it is stored at once.
+    /// A contact has exceeded the storage quota, so some messages are delayed.
     TooMuch {
-        /// Who.
+        /// The contact.
         contact: IdentityKey,
     },
-    /// Somebody is no contact any more, and not blocked.
+    /// A contact was removed without being blocked.
     ContactRemoved {
-        /// Who.
+        /// The contact.
         identity: IdentityKey,
     },
-    /// A peer refused something of ours in a way that the user can mend.
+    /// A peer's clock differs from ours, which the user may be able to fix.
     ClockDiffers {
-        /// Who said so.
+        /// The peer that reported its time.
         contact: IdentityKey,
         /// Their clock minus ours, in milliseconds.
         offset_ms: i64,
     },
-    /// This profile is at work in another place, too, or was. Comes again when
-    /// something tells more, and with `None` when there was no sign for a while.
+    /// Another copy of this profile is or was in use. Repeated when stronger evidence appears, and
+    /// with `None` after a while without evidence.
     ProfileElsewhere {
-        /// How that is known.
+        /// The kind of evidence.
         how: Option<Elsewhere>,
     },
     /// A relay is connected and has proved its key.
     RelayUp {
-        /// Which.
+        /// The relay.
         relay: RelayKey,
     },
-    /// A relay is not to be had; the driver goes on trying.
+    /// A relay is unavailable. The driver keeps retrying.
     RelayDown {
-        /// Which.
+        /// The relay.
         relay: RelayKey,
-        /// Why.
+        /// The reason.
         why: RelayDown,
     },
-    /// A relay of ours has no free mailbox for us: nobody can leave anything there. When it
-    /// has one, [`Event::RelayUp`] follows.
+    /// One of our relays has no free mailbox for us, so nothing can be deposited there.
+    /// [`Event::RelayUp`] follows once it has one.
     RelayFull {
-        /// Which.
+        /// The relay.
         relay: RelayKey,
     },
-    /// The user has set no relay of their own; answers come to this one, of the
-    /// invite by which they have added somebody.
+    /// The user has configured no relay, so this one was adopted from a new contact's invite to
+    /// receive replies.
     RelayAdopted {
-        /// Where it is.
+        /// The relay's address.
         relay: RelayAddress,
     },
-    /// A relay refused an envelope of ours because its clock and ours differ.
+    /// A relay rejected one of our envelopes because of clock skew.
     RelayClockDiffers {
-        /// Which.
+        /// The relay.
         relay: RelayKey,
         /// Its clock minus ours, in milliseconds.
         offset_ms: i64,
     },
 }
 
-/// Who may open our onion service.
+/// The access list of our onion service.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Access {
-    /// Nobody: there is to be none.
+    /// No access; the service must not run.
     Nobody,
-    /// We ourselves, and contacts who open services with these public keys (X25519). At most
-    /// 300, each once, in order.
+    /// Ourselves and the contacts with these X25519 client keys: at most 300, sorted and
+    /// deduplicated.
     Contacts(Vec<[u8; 32]>),
 }
 
@@ -367,14 +365,14 @@ impl fmt::Debug for Access {
     }
 }
 
-/// How another copy of this profile has shown itself. What tells more is larger.
+/// Evidence of another copy of this profile, ordered from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Elsewhere {
-    /// Somebody has a card of ours that was not signed here. That copy may have ended
-    /// since, or this one is an older one that was put back.
+    /// Someone has a card of ours that was not signed here. The other copy may have stopped since,
+    /// or this one may be a restored backup.
     Card,
-    /// It fetches our mailboxes from a relay.
+    /// The other copy pulls our mailboxes from a relay.
     Relay,
-    /// It wanted to link with us.
+    /// The other copy tried to link with us.
     Link,
 }

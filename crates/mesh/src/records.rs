@@ -1,4 +1,4 @@
-//! What is stored that has more to it than its fields.
+//! Stored record types that have behaviour of their own.
 
 mod chain;
 mod recovery;
@@ -12,12 +12,12 @@ pub use recovery::{Ended, OwnRecovery, Recovery};
 pub use request::{ContactRequest, RequestSource};
 pub use storage_proof::StorageProof;
 
-/// The life of a relay's database, as it was when the relay was up last.
+/// A relay's database epoch as of its last connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RelayLife {
-    /// Which relay.
+    /// The relay.
     pub relay: RelayKey,
-    /// What its signed info said.
+    /// The epoch in its signed info.
     pub epoch: Epoch,
     /// Its clock minus ours, in milliseconds.
     pub offset_ms: i64,

@@ -1,4 +1,5 @@
-//! How people become contacts, stay so, and part (spec/contacts.md), and what they are told of us.
+//! Contact lifecycle (spec/contacts.md): adding, updating and removing contacts, and distributing
+//! our cards to them.
 
 mod asking;
 mod contacts;
@@ -18,18 +19,17 @@ use copies::Copies;
 use own_cards::Signing;
 use telling::Telling;
 
-/// What is under way between us and all who know us.
+/// State of the ongoing flows with our contacts.
 pub(crate) struct Relations {
     signing: Signing,
     copies: Copies,
     telling: Telling,
-    /// The cards in the store are those of an earlier identity of ours.
+    /// True if the stored cards belong to an earlier identity of ours.
     is_heir: bool,
 }
 
 impl Relations {
-    /// As the store has them, for somebody with this identity. Cards of an earlier one are ours
-    /// no more.
+    /// Loads the state for the identity `me`. Discards stored cards of an earlier identity.
     pub(crate) fn load<R: Read>(
         store: &R,
         people: &mut People,

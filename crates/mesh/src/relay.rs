@@ -1,22 +1,19 @@
-//! What passes between the machine and whoever drives its relays.
+//! The interface between the state machine and the relay driver.
 //!
-//! A relay is one more kind of neighbour (spec/relay.md). The machine says what
-//! it wants of which relay, after the commit like everything else
-//! ([`RelayAction`]); the driver connects, proves the relay's key, moves bytes,
-//! and tells what came ([`RelayInput`]). What proves something to others or is
-//! kept, such as a pull proof or a storage receipt, the machine makes and checks
-//! itself, so that a driver over gRPC and one in a simulation differ in nothing
-//! but how bytes travel.
+//! A relay is another kind of peer (spec/relay.md). The state machine emits [`RelayAction`]s, which
+//! take effect after the commit like all other outputs. The driver connects, verifies the relay's
+//! key, moves bytes and reports back with [`RelayInput`]s. The state machine itself creates and
+//! verifies everything that serves as proof or is stored, such as pull proofs and storage receipts,
+//! so the gRPC driver and the simulator differ only in transport.
 //!
-//! A relay is named by its key everywhere: [`RelayAction::Connect`] says once
-//! where it is. An action for a relay that is not up is dropped by the driver;
-//! the machine asks again for what is unanswered after the next
-//! [`RelayInput::Up`]. A driver that builds the machine anew ends every connection
-//! with relays as it closes every link; the new machine says with which to connect.
+//! Relays are identified by their key; only [`RelayAction::Connect`] carries the address. The
+//! driver drops actions for a relay that is not up, and the state machine repeats unanswered
+//! requests after the next [`RelayInput::Up`]. A driver that rebuilds the state machine closes all
+//! relay connections, as it does all links, and the new state machine requests the ones it needs.
 //!
-//! Through Tor a relay is several connections that know nothing of each other, one for
-//! each mailbox and purpose (spec/tor.md, section 4). The machine sees one relay all the
-//! same, which is up or down: the loss of one connection is the driver's to mend.
+//! Over Tor, a relay is reached through isolated connections, one per mailbox and purpose
+//! (spec/tor.md, section 4). The state machine still sees a single relay that is up or down;
+//! recovering a lost connection is the driver's job.
 
 use core::fmt;
 
@@ -24,82 +21,81 @@ use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
 
-/// Something to be done with a relay, after the commit, in this order.
+/// An action on a relay, performed in order after the commit.
 #[derive(Debug, Clone)]
 pub enum RelayAction {
-    /// Be connected to this relay from now on: connect, again after a loss (with
-    /// waits of the driver's own that grow), until [`RelayAction::Disconnect`].
-    /// Each time the relay's key is proved first (RLY-08).
+    /// Keeps a connection to this relay until [`RelayAction::Disconnect`], reconnecting with the
+    /// driver's own backoff. The relay's key is verified first on each connection (RLY-08).
     Connect {
-        /// Where it is.
+        /// The relay's address.
         address: RelayAddress,
-        /// Whether it is one of ours; of others' there is a bound (TOR-19).
+        /// True for one of our own relays. Connections to others are limited (TOR-19).
         own: bool,
     },
-    /// Let go of this relay: end its streams and its connection.
+    /// Closes the relay's streams and connection.
     Disconnect(RelayKey),
-    /// Leave an envelope there (RLY-10 and after). At most 256 envelopes or 4 MiB
-    /// are unanswered at a time for one relay, through Tor for one contact there.
+    /// Deposits an envelope (RLY-10 and after). At most 256 envelopes or 4 MiB are unanswered per
+    /// relay, or over Tor per contact at that relay.
     Deposit {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// What.
+        /// The envelope.
         envelope: Envelope,
         /// A contact's stamp, 16 bytes, or empty.
         stamp: Vec<u8>,
     },
-    /// Open a stream for a mailbox of ours; [`RelayInput::Challenged`] follows.
+    /// Opens a stream for one of our mailboxes. [`RelayInput::Challenged`] follows.
     Pull {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Whose envelopes.
+        /// The mailbox to pull.
         mailbox: MailboxKey,
     },
-    /// The answer to a challenge on that mailbox's stream.
+    /// Answers the challenge on a mailbox's stream.
     Prove {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// What is proved.
+        /// The proof of the mailbox key.
         proof: PullProof,
     },
-    /// Everything up to this sequence is durable here (RLY-40).
+    /// Acknowledges that everything up to this sequence is stored durably (RLY-40).
     Ack {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// On whose stream.
+        /// The stream's mailbox.
         mailbox: MailboxKey,
-        /// The largest sequence that is covered.
+        /// The highest sequence acknowledged.
         up_to: u64,
     },
-    /// End the stream of a mailbox that is not ours any more.
+    /// Closes the stream of a mailbox that we no longer use.
     StopPull {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// On whose stream.
+        /// The stream's mailbox.
         mailbox: MailboxKey,
     },
-    /// Put a sealed card there (RLY-46 and after).
+    /// Uploads a sealed card (RLY-46 and after).
     PutCard {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// For which mailbox.
+        /// The drop's mailbox.
         mailbox: MailboxKey,
-        /// What.
+        /// The sealed card.
         drop: CardDrop,
     },
-    /// Ask for the sealed card of a mailbox (RLY-51).
+    /// Fetches a mailbox's sealed card (RLY-51).
     GetCard {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Of which mailbox.
+        /// The drop's mailbox.
         mailbox: MailboxKey,
     },
-    /// Have envelopes forgotten, 1 to 256 keys (RLY-43).
+    /// Deletes envelopes by 1 to 256 purge keys (RLY-43).
     Purge {
-        /// At which relay.
+        /// The relay.
         relay: RelayKey,
-        /// The keys, each with the mailbox that its envelope is for. Through Tor the
-        /// relay is not to see those of several mailboxes together (TOR-18).
+        /// The keys, each with its envelope's mailbox. Over Tor, the relay must not see keys for
+        /// several mailboxes together (TOR-18).
         keys: Vec<(MailboxKey, PurgeKey)>,
     },
 }
@@ -107,15 +103,15 @@ pub enum RelayAction {
 /// The owner's answer to a relay's challenge, signed by the mailbox key.
 #[derive(Clone, PartialEq, Eq)]
 pub struct PullProof {
-    /// Whose envelopes.
+    /// The mailbox to pull.
     pub mailbox: MailboxKey,
-    /// Random, of ours.
+    /// Our nonce.
     pub client_nonce: [u8; 32],
-    /// Which of our devices pulls; zeros in version 1.
+    /// The device that pulls; zeros in version 1.
     pub consumer: [u8; 8],
-    /// What contacts make stamps with, to be registered with the mailbox.
+    /// The stamp key to register with the mailbox.
     pub deposit_key: Option<[u8; 32]>,
-    /// Signature over the drawn proof (RLY-03).
+    /// Signature over the specified proof layout (RLY-03).
     pub signature: [u8; 64],
 }
 
@@ -129,7 +125,7 @@ impl fmt::Debug for PullProof {
     }
 }
 
-/// A sealed card as it lies at a relay.
+/// A sealed card as stored at a relay.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CardDrop {
     /// The sequence of the card inside.
@@ -140,196 +136,192 @@ pub struct CardDrop {
     pub signature: [u8; 64],
 }
 
-/// Something that a relay said, or that happened to the connection with it.
+/// A relay response or connection state change.
 #[derive(Debug, Clone)]
 pub enum RelayInput {
-    /// Connected; the relay has proved the pinned key for the address that was
-    /// dialled.
+    /// The relay is connected and has proved the pinned key for the dialled address.
     Up {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
         /// The relay's clock.
         now: UnixMillis,
-        /// The life of its database.
+        /// The epoch of its database.
         epoch: Epoch,
-        /// Whether it is reached through Tor: calls take seconds there, and what is
-        /// left for different mailboxes goes on connections of their own.
+        /// True if the relay is reached over Tor, where calls take seconds and deposits for
+        /// different mailboxes use separate connections.
         through_tor: bool,
     },
-    /// While it is up it shows another life of its database to everybody who comes.
+    /// A relay that is up now reports a different epoch to all clients.
     Anew {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
         /// The relay's clock.
         now: UnixMillis,
-        /// The life of its database.
+        /// The epoch of its database.
         epoch: Epoch,
     },
-    /// The connection is lost, or did not come about; the driver tries again.
-    /// Everything that was asked and not answered is forgotten there.
+    /// The connection was lost or could not be established. The driver retries, and drops all
+    /// unanswered requests.
     Down {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Why.
+        /// The reason.
         why: RelayDown,
     },
-    /// A stream of [`RelayAction::Pull`] is open; a proof is wanted within 30 s.
+    /// A [`RelayAction::Pull`] stream is open and needs a proof within 30 s.
     Challenged {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// For which mailbox.
+        /// The drop's mailbox.
         mailbox: MailboxKey,
-        /// What to sign, once.
+        /// The single-use challenge to sign.
         challenge: [u8; 32],
-        /// What was dialled for this connection, which the proof names (TOR-39).
+        /// The address dialled for this connection, which the proof includes (TOR-39).
         authority: Authority,
     },
-    /// The relay took the proof: the mailbox is registered, envelopes follow.
+    /// The relay accepted the proof. The mailbox is registered and envelopes follow.
     PullOpened {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Which mailbox.
+        /// The mailbox.
         mailbox: MailboxKey,
-        /// Until when, by the relay's clock.
+        /// Expiry of the registration, by the relay's clock.
         registered_until: UnixMillis,
     },
-    /// An envelope came on a stream.
+    /// An envelope arrived on a stream.
     Pulled {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// On which mailbox's stream.
+        /// The stream's mailbox.
         mailbox: MailboxKey,
-        /// Its number there; ascending on a stream.
+        /// The envelope's sequence number, ascending within a stream.
         seq: u64,
-        /// Its bytes, unchecked.
+        /// The envelope's bytes, not yet validated.
         envelope: Vec<u8>,
     },
-    /// A stream has ended; the connection may be up still.
+    /// A stream has ended. The connection may still be up.
     PullEnded {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// On which mailbox's stream.
+        /// The stream's mailbox.
         mailbox: MailboxKey,
-        /// Why.
+        /// The reason.
         why: PullEnd,
     },
     /// A storage receipt, not verified.
     Stored {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
         /// The receipt.
         receipt: StorageReceipt,
     },
-    /// An envelope was not taken.
+    /// The relay rejected an envelope.
     Refused {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Which envelope.
+        /// The rejected envelope.
         envelope_id: EnvelopeId,
-        /// Why.
+        /// The reason.
         reason: DepositRefusal,
-        /// When another try makes sense, in seconds; 0 is no hint.
+        /// Suggested retry delay in seconds; 0 means no hint.
         retry_after_s: u32,
         /// The relay's clock.
         now: UnixMillis,
     },
-    /// Through Tor: there is no answer about an envelope in time, or no connection on
-    /// which it could be left. It counts as refused with `BUSY` (RLC-28).
+    /// Tor only: a deposit timed out or had no connection. Treated as a `BUSY` refusal (RLC-28).
     Unanswered {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Which envelope.
+        /// The rejected envelope.
         envelope_id: EnvelopeId,
     },
     /// The answer to [`RelayAction::PutCard`].
     CardPut {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// For which mailbox.
+        /// The drop's mailbox.
         mailbox: MailboxKey,
-        /// What came of it.
+        /// The result of the upload.
         result: CardPutResult,
     },
-    /// The answer to [`RelayAction::GetCard`]; `None` when there is none.
+    /// The answer to [`RelayAction::GetCard`].
     CardFound {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// Of which mailbox.
+        /// The drop's mailbox.
         mailbox: MailboxKey,
-        /// What lies there, not verified.
+        /// The unverified drop, or `None` if there is none.
         drop: Option<CardDrop>,
     },
 }
 
-/// Why a relay is not to be had.
+/// The reason a relay is unavailable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RelayDown {
-    /// Nobody answers there, or the connection broke.
+    /// The relay does not answer, or the connection broke.
     Unreachable,
-    /// Whoever answers does not have the pinned key.
+    /// The server does not have the pinned key.
     OtherKey,
-    /// It does not speak this version, or breaks the protocol.
+    /// The relay does not support this version, or violates the protocol.
     Protocol,
-    /// No TLS where the user has not allowed that (RLY-09).
+    /// The connection has no TLS and the user has not allowed that (RLY-09).
     NotPrivate,
-    /// It is reached through Tor alone, and there is no Tor that works.
+    /// The relay is reachable only over Tor, and Tor is unavailable.
     NoTor,
-    /// The user has allowed it without TLS that is checked, which does not count while
-    /// Safety is on (TOR-05).
+    /// The user has allowed a connection without verified TLS, but Safety overrides that (TOR-05).
     Safety,
 }
 
-/// Why a stream of a mailbox ended.
+/// The reason a mailbox stream ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum PullEnd {
-    /// Another stream of the same mailbox took its place.
+    /// Another stream for the same mailbox replaced it.
     Superseded,
-    /// The relay takes no more mailboxes.
+    /// The relay accepts no more mailboxes.
     NoPlace,
-    /// The stream's time is over, the relay stops, or the connection broke: open
-    /// another.
+    /// The stream expired, the relay is stopping or the connection broke. Open a new one.
     Again,
 }
 
-/// What came of putting a card.
+/// The result of uploading a card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CardPutResult {
-    /// It is durable there.
+    /// The relay has stored it durably.
     Stored,
-    /// The relay has a newer one, of this sequence.
+    /// The relay has a newer card.
     Old {
-        /// What it has.
+        /// The sequence of the relay's card.
         seq: u64,
     },
     /// The mailbox is not registered there.
     Unregistered,
 }
 
-/// Why an envelope was not taken by a relay.
+/// The reason a relay rejected an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DepositRefusal {
-    /// The bytes are no envelope.
+    /// The bytes are not a valid envelope.
     Malformed,
-    /// Past its expiry in the relay's clock, or too far ahead of it.
+    /// The expiry is in the past by the relay's clock, or too far in the future.
     Expiry,
-    /// No room or a fault for the moment.
+    /// A temporary lack of capacity or an internal error.
     Busy,
-    /// The mailbox is not known, or takes nothing more from strangers.
+    /// The mailbox is unknown, or its quota for strangers is exhausted.
     NoRoom,
-    /// The mailbox takes nothing more from contacts.
+    /// The mailbox's quota for contacts is exhausted.
     Full,
 }
 
-/// A relay's word that it stored envelopes, as it came.
+/// A relay's storage receipt, as received.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StorageReceipt {
     /// The relay's clock at the commit.
     pub time: UnixMillis,
     /// Each envelope is kept until the earlier of this and its own expiry.
     pub store_until: UnixMillis,
-    /// The ids in the order in which they are signed, 1 to 256.
+    /// The 1 to 256 ids, in signed order.
     pub ids: Vec<EnvelopeId>,
     /// Signature of the relay key (RLY-02).
     pub signature: [u8; 64],

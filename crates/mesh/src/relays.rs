@@ -1,15 +1,12 @@
-//! What a node wants of relays (spec/relaying.md).
+//! A node's use of relays (spec/relaying.md).
 //!
-//! Its own relays keep its mailboxes: they are registered there, fetched, and
-//! their cards lie in drops (`own`, `fetching`, `unopened`). At the relays of
-//! contacts it leaves what is for them and reads their cards (`leaving`,
-//! `answers`, `reading`); `lives` notices when relays have forgotten what they had.
-//! `connections` says with which relays the driver is to be connected, and `purging`
-//! what they may forget.
+//! Our own relays host our mailboxes: we register and pull them there and upload our cards (`own`,
+//! `fetching`, `unopened`). At contacts' relays we deposit envelopes and fetch their cards
+//! (`leaving`, `answers`, `reading`). `lives` detects relays that have lost their data,
+//! `connections` decides which relays to connect to, and `purging` tells them what to delete.
 //!
-//! Whatever happens only changes what is remembered in `Relays`: whoever holds or drops an
-//! envelope says so. Once before each commit `serve_relays` goes through all of it and says what
-//! is to be done.
+//! Events, such as an envelope being held or dropped, only update the state in `Relays`. Once
+//! before each commit, `serve_relays` examines that state and emits the actions.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -48,93 +45,93 @@ pub(crate) use own::Registration;
 use reading::Readings;
 use unopened::Unopened;
 
-/// Everything that is remembered about relays in this run.
+/// In-memory state of all relays.
 pub(crate) struct Relays {
-    /// The user's own, in the order of the settings, then those that are adopted.
+    /// Our own relays: the configured ones in order, then the adopted ones.
     own: Vec<RelayKey>,
-    /// How many of them are of the settings.
+    /// Number of own relays that come from the settings.
     set: usize,
-    /// Of an invite, from a time when the user had set none.
+    /// Relays adopted from an invite while the user had configured none.
     adopted: Vec<RelayAddress>,
-    /// Where our mailboxes are registered, as in the store.
+    /// Our mailbox registrations, mirroring the store.
     registered: BTreeSet<RegisteredMailbox>,
-    /// The own ones, and those of others for as long as they are used.
+    /// Our own relays, and other users' relays while they are in use.
     known: BTreeMap<RelayKey, Relay>,
-    /// What is to be left at relays, in the order in which it was made.
+    /// Envelopes to deposit, in creation order.
     leaving: Leaving,
-    /// Contacts for whom the store may hold what is not in `leaving`.
+    /// Contacts for whom the store may hold envelopes that are not in `leaving`.
     unread: Unread,
     reading: Readings,
     unopened: Unopened,
-    /// Which databases they had when they were up last.
+    /// Each relay's epoch as of its last connection.
     lives: Lives,
-    /// Contacts who are others since the last look: perhaps their relays are.
+    /// Contacts that have changed since the last pass and may have different relays.
     others: BTreeSet<IdentityKey>,
-    /// Something has changed since the last look.
+    /// True if anything has changed since the last pass.
     changed: bool,
-    /// When there is something to do by time alone.
+    /// The next timer deadline.
     next: MonoMillis,
 }
 
-/// One relay.
+/// State of one relay.
 struct Relay {
     address: RelayAddress,
-    /// Where else it is said to be: contacts may differ about that.
+    /// Alternative addresses, since contacts may disagree on where the relay is.
     elsewhere: VecDeque<RelayAddress>,
     own: bool,
-    /// Since when the driver is to be connected with it.
+    /// When the driver was told to connect.
     asked: Option<MonoMillis>,
     /// Its clock, while it is up.
     up: Option<PeerClock>,
-    /// The driver has said that it is not reached since it was asked to connect.
+    /// True if the driver has reported a failure since it was told to connect.
     failed: bool,
-    /// As it was when it was up last, or as others are.
+    /// True if the last connection used Tor. Initially inferred from other relays.
     through_tor: bool,
-    /// When something was last wanted there.
+    /// When the relay was last needed.
     needed_at: MonoMillis,
-    /// When it last got one of the places for relays of others.
+    /// When it last got one of the connection slots for other users' relays.
     had_place_at: MonoMillis,
     /// The streams of our own mailboxes.
     fetching: BTreeMap<MailboxKey, Fetching>,
-    /// Envelopes that were left and not answered.
+    /// Deposits awaiting an answer.
     unanswered: BTreeMap<EnvelopeId, Left>,
-    /// How much that is: for each contact through Tor, where what is for one mailbox is
-    /// not to hold up or show anything of another's, and in all otherwise.
+    /// Flow-control windows. Over Tor there is one per contact, so that one mailbox's traffic
+    /// neither blocks nor reveals another's. Otherwise there is a single one.
     windows: BTreeMap<Option<IdentityKey>, Window>,
-    /// How many were left in this run.
+    /// Number of deposits made in this run.
     left: u64,
-    /// What it may forget.
+    /// Purge keys to send.
     purges: Vec<(MailboxKey, PurgeKey)>,
-    /// When it may be asked to forget again.
+    /// Earliest time for the next purge call.
     purge_from: MonoMillis,
-    /// It begins anew: contacts are to hear when our mailbox is there again.
+    /// True after an epoch change: contacts must be notified once our mailbox is registered again.
     begins_anew: bool,
-    /// It has no free mailbox for us.
+    /// True if it has no free mailbox for us.
     full: bool,
-    /// When it is believed again that others have put newer cards of ours there.
+    /// Earliest time to act on another report that the relay holds newer cards of ours.
     old_again_from: MonoMillis,
 }
 
-/// Envelopes that were left and not answered.
+/// Count and size of unanswered deposits.
 #[derive(Default)]
 struct Window {
     count: usize,
     bytes: usize,
 }
 
-/// An envelope on its way to a relay.
+/// A deposit in flight to a relay.
 #[derive(Clone, Copy)]
 pub(crate) struct Left {
-    /// The held envelope that it is, or was made instead of.
+    /// The held envelope that was deposited, or that it was resealed from.
     of: EnvelopeId,
     pub(crate) contact: IdentityKey,
     pub(crate) purpose: Purpose,
     len: usize,
-    /// Its place among all that were left on this connection.
+    /// Its position among the deposits on this connection.
     number: u64,
-    /// When it was sent, or the relay last answered one that was sent before it.
+    /// When it was sent, or when the relay last answered an earlier deposit.
     since: MonoMillis,
-    /// It was sealed for this relay alone, by its clock.
+    /// True if it was resealed for this relay's clock.
     pub(crate) resealed: bool,
 }
 
@@ -162,7 +159,7 @@ impl Relay {
         }
     }
 
-    /// Forgets what hung on the connection.
+    /// Clears the per-connection state.
     fn lose(&mut self) {
         self.up = None;
         self.full = false;
@@ -173,12 +170,12 @@ impl Relay {
 }
 
 impl Relays {
-    /// An envelope is not held any more.
+    /// Removes an envelope that is no longer held.
     pub(crate) fn forget_envelope(&mut self, id: &EnvelopeId) {
         self.leaving.forget(id);
     }
 
-    /// What is known of a contact has changed.
+    /// Marks a contact as changed.
     pub(crate) fn note_other(&mut self, contact: IdentityKey) {
         self.others.insert(contact);
     }
@@ -212,32 +209,32 @@ impl Relays {
         })
     }
 
-    /// When [`Mesh::serve_relays`] has something to do.
+    /// Returns when [`Mesh::serve_relays`] next has work to do.
     pub(crate) const fn deadline(&self, now: MonoMillis) -> MonoMillis {
         if self.changed { now } else { self.next }
     }
 
-    /// Something may be possible that was not.
+    /// Marks the state as changed, so that the next pass runs.
     pub(crate) const fn look_again(&mut self) {
         self.changed = true;
     }
 
-    /// Asks to be woken at `at` at the latest.
+    /// Schedules a pass no later than `at`.
     fn wake(&mut self, at: MonoMillis) {
         self.next = self.next.min(at);
     }
 
-    /// Whether we have one.
+    /// Returns true if we have a relay of our own.
     pub(crate) const fn has_own(&self) -> bool {
         !self.own.is_empty()
     }
 
-    /// Whether it is one of ours.
+    /// Returns true if `relay` is one of ours.
     pub(crate) fn is_own(&self, relay: &RelayKey) -> bool {
         self.own.contains(relay)
     }
 
-    /// A relay that is up.
+    /// Returns the relay's state if it is up.
     fn up(&mut self, relay: &RelayKey) -> Option<&mut Relay> {
         self.known.get_mut(relay).filter(|relay| relay.up.is_some())
     }
@@ -258,7 +255,7 @@ impl Relays {
 }
 
 impl Mesh {
-    /// Begins with what lasts as long as this run.
+    /// Initialises the per-run state from the store.
     pub(crate) fn start_relays<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
         for contact in self.people.ids() {
             self.relays.unread.add(contact);
@@ -267,7 +264,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// The driver is connected with a relay, which has said its time and its epoch.
+    /// Handles a new relay connection, with the relay's time and epoch.
     pub(crate) fn relay_up<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -285,8 +282,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// Goes through everything about relays and says what is to be done. Comes
-    /// last in [`Mesh::settle`], after all that may change what is wanted.
+    /// Examines all relay state and emits the actions that are due. Runs late in [`Mesh::settle`],
+    /// after everything that can change what is needed.
     pub(crate) fn serve_relays<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.mono;
         self.follow_contacts(step)?;

@@ -1,5 +1,5 @@
-//! One input being dealt with: the moment, what it leads to, and the store as it is
-//! going to be.
+//! The context for handling one input: the time, the accumulated outputs, and a view of the store
+//! that includes pending writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,12 +10,12 @@ use crate::read::Read;
 use crate::ready::{Event, Ready};
 use crate::write::{Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Write};
 
-/// One input being dealt with.
+/// The context for handling one input.
 ///
-/// What a step writes is in the store only after it. So that no part of it has to
-/// know what another has done, messages and envelopes are read here, where the
-/// step's own writes count already. `store` itself is for lists, which have what was
-/// there before, and for what a step never changes.
+/// A step's writes reach the store only after it ends. Messages and envelopes are therefore read
+/// through the step, which overlays its pending writes, so that components need not know about each
+/// other's changes. Use `store` directly only for lists, which reflect the state before the step,
+/// and for data that a step never changes.
 pub(crate) struct Step<'a, R: Read> {
     pub(crate) now: Now,
     pub(crate) store: &'a R,
@@ -23,7 +23,7 @@ pub(crate) struct Step<'a, R: Read> {
     written: Written,
 }
 
-/// Which of a step's writes are about what.
+/// Index of a step's writes by message and envelope.
 #[derive(Default)]
 struct Written {
     messages: BTreeMap<MessageId, Vec<usize>>,
@@ -36,7 +36,7 @@ impl<'a, R: Read> Step<'a, R> {
         Self { now, store, ready: Ready::default(), written: Written::default() }
     }
 
-    /// Has something written at the end of the step.
+    /// Queues a write for the end of the step.
     pub(crate) fn write(&mut self, write: Write) {
         let at = self.ready.writes.len();
         match &write {
@@ -60,7 +60,7 @@ impl<'a, R: Read> Step<'a, R> {
         self.ready.writes.push(write);
     }
 
-    /// Adds evidence to a message, and says its state where that is another one by it.
+    /// Adds evidence to a message and emits an event if its state changes.
     pub(crate) fn add_evidence(&mut self, message: &mut OutgoingMessage, evidence: Evidence) {
         let (before, message_id) = (DeliveryState::of(message), message.message_id);
         message.evidence.push(evidence.clone());
@@ -71,7 +71,7 @@ impl<'a, R: Read> Step<'a, R> {
         }
     }
 
-    /// Tells the user how far a message is now.
+    /// Emits a message's new delivery state.
     pub(crate) fn state_changed(
         &mut self,
         message_id: MessageId,
@@ -82,7 +82,7 @@ impl<'a, R: Read> Step<'a, R> {
         self.ready.events.push(Event::StateChanged { message_id, contact, state, at });
     }
 
-    /// A message that the user wrote.
+    /// Returns an outgoing message, with pending writes applied.
     pub(crate) fn outgoing(&self, id: &MessageId) -> Result<Option<OutgoingMessage>, R::Error> {
         let mut message = self.store.outgoing(id)?;
         for write in self.about(self.written.messages.get(id)) {
@@ -106,7 +106,7 @@ impl<'a, R: Read> Step<'a, R> {
         Ok(message)
     }
 
-    /// A message for us.
+    /// Returns an incoming message, with pending writes applied.
     pub(crate) fn incoming(&self, id: &MessageId) -> Result<Option<IncomingMessage>, R::Error> {
         let mut message = self.store.incoming(id)?;
         for write in self.about(self.written.messages.get(id)) {
@@ -120,7 +120,7 @@ impl<'a, R: Read> Step<'a, R> {
         Ok(message)
     }
 
-    /// A held envelope.
+    /// Returns a held envelope, with pending writes applied.
     pub(crate) fn envelope(&self, id: &EnvelopeId) -> Result<Option<HeldEnvelope>, R::Error> {
         let Some(writes) = self.written.envelopes.get(id) else { return self.store.envelope(id) };
         let mut held = self.store.envelope(id)?;
@@ -135,7 +135,7 @@ impl<'a, R: Read> Step<'a, R> {
         Ok(held)
     }
 
-    /// Whether an envelope is held.
+    /// Returns true if the envelope is held.
     pub(crate) fn holds(&self, id: &EnvelopeId) -> Result<bool, R::Error> {
         let last = self.written.envelopes.get(id).and_then(|writes| writes.last());
         match last.and_then(|at| self.ready.writes.get(*at)) {
@@ -145,7 +145,7 @@ impl<'a, R: Read> Step<'a, R> {
         }
     }
 
-    /// Whether an envelope for us, or one that was ours, has been dealt with.
+    /// Returns true if an envelope for us, or a former one of ours, has been processed.
     pub(crate) fn seen(&self, id: &EnvelopeId) -> Result<bool, R::Error> {
         Ok(self.written.seen.contains(id) || self.store.seen(id)?)
     }

@@ -1,8 +1,8 @@
-//! What was decided about an envelope, before anything is said.
+//! The decision on a received envelope.
 
 use tortalk_wire::{AckResult, RefusalReason};
 
-/// What was decided about an envelope, before anything is said.
+/// The decision on a received envelope, before it is acknowledged.
 pub(crate) struct Verdict {
     pub(crate) result: AckResult,
     pub(crate) retry_after_s: u32,

@@ -1,4 +1,4 @@
-//! What the machine wants to be durable.
+//! The store's write interface and record types.
 
 use core::fmt;
 use std::sync::Arc;
@@ -13,179 +13,176 @@ use tortalk_seal::{Body, BodyType, ReceiptKind};
 
 use crate::records::{ContactRequest, PeerChain, Recovery, RelayLife};
 
-/// One change of the store; the changes of a [`crate::Ready`] are applied in order.
+/// A change to the store. The writes of a [`crate::Ready`] are applied in order.
 #[derive(Debug, Clone)]
 pub enum Write {
-    /// Insert or replace a contact, by its identity.
+    /// Inserts or replaces a contact, keyed by identity.
     PutContact(Box<Contact>),
-    /// Forget a contact; what was said with them stays.
+    /// Deletes a contact but keeps the conversation.
     DropContact(IdentityKey),
-    /// Everything that was known of one identity is known of the other from then on, and the
-    /// other way round: what was said with somebody stays when they have another one.
+    /// Swaps two identities in all stored data, so that a conversation follows a contact to their
+    /// new identity.
     TakePlace {
-        /// Who has another identity now.
+        /// The new identity.
         heir: IdentityKey,
-        /// The one before.
+        /// The previous identity.
         of: IdentityKey,
     },
-    /// Insert or replace the one open request of somebody.
+    /// Inserts or replaces a user's pending request.
     PutRequest(Box<ContactRequest>),
-    /// This person's request is dealt with.
+    /// Deletes a user's pending request.
     DropRequest(IdentityKey),
-    /// A request was declined; an [`Write::Expire`] past `until` forgets that.
+    /// Records a declined request until a [`Write::Expire`] passes `until`.
     Declined {
         /// The request.
         message_id: MessageId,
-        /// By our clock.
+        /// Expiry, by our clock.
         until: UnixMillis,
     },
-    /// Our own signed cards and the sequence they bear.
+    /// Replaces our own signed cards.
     PutOwnCards(OwnCardBytes),
-    /// A message that the user wrote.
+    /// Inserts an outgoing message.
     PutOutgoing(Box<OutgoingMessage>),
-    /// An envelope to hand over.
+    /// Inserts a held envelope.
     PutEnvelope(Box<HeldEnvelope>),
-    /// The outgoing message is sealed in this envelope from now on; the envelope
-    /// that held it before, if any, is dropped by a write of its own.
+    /// Assigns an outgoing message's current envelope. Any previous envelope is dropped by a
+    /// separate write.
     SealedIn {
         /// The message.
         message_id: MessageId,
-        /// Its envelope, which is held.
+        /// The new envelope, which must be held.
         envelope_id: EnvelopeId,
     },
-    /// How often a held envelope may still be copied.
+    /// Sets a held envelope's remaining copy allowance.
     SetTtl {
-        /// Which envelope.
+        /// The envelope.
         envelope_id: EnvelopeId,
         /// log₂ of the copies.
         ttl: u8,
     },
-    /// Forget an envelope: nobody needs it from us any more.
+    /// Deletes a held envelope that is no longer needed.
     DropEnvelope(EnvelopeId),
-    /// A peer has said that it stored this envelope; it is not handed over again.
+    /// Records that a peer has stored this envelope, so that it is not handed over again.
     HandedOver {
-        /// Who said so.
+        /// The peer.
         peer: IdentityKey,
-        /// What.
+        /// The envelope.
         envelope_id: EnvelopeId,
     },
-    /// A relay of its recipient has said that it stored this envelope.
+    /// Records that one of the recipient's relays has stored this envelope.
     LeftAtRelay(EnvelopeId),
-    /// Forget that relays have the envelopes for this contact.
+    /// Clears the records that relays have stored this contact's envelopes.
     LeaveAgain {
-        /// For whom they are.
+        /// The recipient.
         contact: IdentityKey,
     },
-    /// Forget what this peer has stored: its store is another one now.
+    /// Clears the records of what this peer has stored, because it has a new store.
     ForgetHandedOver {
-        /// Who.
+        /// The peer.
         peer: IdentityKey,
     },
-    /// Forget that this peer has this envelope, so that it is handed over again.
+    /// Clears the record that this peer has this envelope, so that it is handed over again.
     HandOverAgain {
-        /// Who.
+        /// The peer.
         peer: IdentityKey,
-        /// What.
+        /// The envelope.
         envelope_id: EnvelopeId,
     },
-    /// Evidence for an outgoing message's state; the same evidence twice is once.
+    /// Adds evidence to an outgoing message. Idempotent.
     AddEvidence {
         /// The message.
         message_id: MessageId,
-        /// What is known.
+        /// The evidence.
         evidence: Evidence,
     },
-    /// A relay has forgotten a message: it is not evidence any more that it stored it.
+    /// Removes the evidence that a relay stored a message, because the relay has lost it.
     NotAtRelay {
         /// The message.
         message_id: MessageId,
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
     },
-    /// When to try an outgoing message again, or never.
+    /// Schedules or cancels an outgoing message's next retry.
     NextTry {
         /// The message.
         message_id: MessageId,
-        /// Tries so far.
+        /// Attempts so far.
         attempts: u32,
-        /// The next one, by our clock.
+        /// Time of the next attempt by our clock, or `None` to stop.
         at: Option<UnixMillis>,
     },
-    /// A message for us.
+    /// Inserts an incoming message.
     PutIncoming(Box<IncomingMessage>),
-    /// Our receipt for an incoming message was made at this time.
+    /// Records when we created a receipt for an incoming message.
     ReceiptMade {
         /// The incoming message.
         message_id: MessageId,
-        /// What it says.
+        /// The kind of receipt.
         kind: ReceiptKind,
-        /// By our clock.
+        /// The time, by our clock.
         at: UnixMillis,
     },
-    /// This envelope has been dealt with; an [`Write::Expire`] past `until` forgets
-    /// that.
+    /// Records an envelope as processed until a [`Write::Expire`] passes `until`.
     Seen {
         /// The envelope.
         envelope_id: EnvelopeId,
-        /// By our clock.
+        /// Expiry, by our clock.
         until: UnixMillis,
-        /// What makes holders forget it, where that is known and may be told.
+        /// The purge key, if it is known and may be disclosed.
         purge_key: Option<PurgeKey>,
     },
-    /// A contact who is not linked is to be told that this seen envelope has arrived.
+    /// Records that an unlinked contact is owed the purge key of this seen envelope.
     OwePurge {
-        /// Who.
+        /// The peer.
         peer: IdentityKey,
-        /// Which envelope.
+        /// The envelope.
         envelope_id: EnvelopeId,
     },
-    /// They are told now.
+    /// Records that an owed purge key was sent.
     PurgeTold {
-        /// Who.
+        /// The peer.
         peer: IdentityKey,
-        /// Which envelope.
+        /// The envelope.
         envelope_id: EnvelopeId,
     },
-    /// The user has seen this incoming message.
+    /// Marks an incoming message as read.
     MarkRead(MessageId),
-    /// Forget what has expired past this time: seen envelopes, declined requests,
-    /// held receipts, carried envelopes and what could not be opened. An envelope
-    /// that holds a message of ours stays until the message is sealed again or
-    /// done with.
+    /// Deletes expired seen envelopes, declined requests, held receipts, carried envelopes and
+    /// unopened envelopes. An envelope with one of our messages is kept until the message is
+    /// resealed or finished.
     Expire {
-        /// By our clock, tolerance already taken off.
+        /// The cutoff by our clock, with the tolerance already subtracted.
         before: UnixMillis,
     },
-    /// Where our mailboxes are registered, all of it.
+    /// Replaces all registrations of our mailboxes.
     PutOwnRelays(Vec<RegisteredMailbox>),
-    /// Which databases relays had when they were up last, all of it.
+    /// Replaces all recorded relay epochs.
     PutRelayLives(Vec<RelayLife>),
-    /// The end of the newest key that contacts could know of us.
+    /// Sets the expiry of the newest key that our contacts could have learned.
     KeyKnownUntil(UnixMillis),
-    /// Which contacts are still to get our newest card; `None` when all have it.
+    /// Sets the cursor of the card broadcast; `None` once all contacts have been sent the card.
     CardOwed(Option<CardOwed>),
-    /// Relays of an invite that are ours because the user has set none, all of them.
+    /// Replaces the relays adopted from an invite because the user configured none.
     PutAdoptedRelays(Vec<RelayAddress>),
-    /// Keep an envelope for us that cannot be opened yet. One that is kept already
-    /// stays as it is.
+    /// Stores an envelope for us that cannot be opened yet. Does nothing if it is already stored.
     PutUnopened {
-        /// What came.
+        /// The envelope.
         envelope: Box<Envelope>,
-        /// An [`Write::Expire`] past this forgets it; by our clock.
+        /// Expiry by our clock, enforced by [`Write::Expire`].
         until: UnixMillis,
     },
-    /// Such an envelope was opened, or has no place any more.
+    /// Deletes an unopened envelope that was opened or evicted.
     DropUnopened(EnvelopeId),
 }
 
-/// Our own signed cards, in bytes.
+/// Our own signed cards, encoded.
 ///
-/// `Debug` shows their lengths: the one for contacts holds keys that only contacts have.
+/// `Debug` prints only their lengths, because the contact card holds contact-only secrets.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OwnCardBytes {
-    /// For strangers.
+    /// The intro card.
     pub intro: Vec<u8>,
-    /// For contacts.
+    /// The contact card.
     pub contact: Vec<u8>,
 }
 
@@ -196,19 +193,19 @@ impl fmt::Debug for OwnCardBytes {
     }
 }
 
-/// Which contacts are still to get our newest card, sealed.
+/// Cursor over the contacts that have yet to be sent our newest card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CardOwed {
-    /// Those behind this one, in the order of their identities; all of them without.
+    /// The last contact served, in identity order, or `None` if none has been.
     pub after: Option<IdentityKey>,
 }
 
 impl CardOwed {
-    /// Nobody has it yet.
+    /// The cursor at the start of a broadcast.
     pub(crate) const BEGIN: Self = Self { after: None };
 }
 
-/// A mailbox of ours that a relay has registered.
+/// One of our mailboxes that is registered at a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RegisteredMailbox {
     /// The relay.
@@ -217,55 +214,54 @@ pub struct RegisteredMailbox {
     pub mailbox: MailboxKey,
 }
 
-/// How we stand with somebody.
+/// The status of a contact entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
-    /// A contact: mail is exchanged, both ways, once they have accepted us too.
+    /// An accepted contact. Messages flow both ways once they have accepted us too.
     Accepted,
-    /// A contact; nothing of theirs comes in and nothing goes out.
+    /// A blocked contact. Nothing is received or sent.
     Blocked,
-    /// No contact, and blocked all the same: they cannot even ask.
+    /// A blocked non-contact, who cannot even send requests.
     Unwanted,
 }
 
-/// Somebody whom the user has dealt with.
+/// A contact or blocked user.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Contact {
-    /// Who.
+    /// Their identity.
     pub identity: IdentityKey,
-    /// What the user calls them; never empty.
+    /// Their local name; never empty.
     pub name: String,
-    /// How we stand with them.
+    /// Their status.
     pub standing: Standing,
-    /// Whether the user has compared the safety number.
+    /// True if the user has compared the safety number.
     pub verified: bool,
-    /// Their newest contact card, signature checked before it got here.
+    /// Their newest contact card, already verified.
     pub card: Option<Vec<u8>>,
-    /// The invite by which they were added, in bytes, where it was a full one:
-    /// the way to them until their contact card is here.
+    /// The encoded full invite by which they were added, if any. Used to reach them until their
+    /// contact card arrives.
     pub invite: Option<Vec<u8>>,
-    /// The last store that they showed.
+    /// The store id that they last reported.
     pub store_id: Option<StoreId>,
     /// Our chain of numbered messages to them.
     pub chain_id: ChainId,
-    /// The number of the next message in it.
+    /// The counter for the next message in our chain.
     pub next_counter: u64,
-    /// Our last request to them, where one was made.
+    /// Our last contact request to them, if any.
     pub requested: Option<MessageId>,
-    /// Their chain of numbered messages to us, once one came.
+    /// Their chain of numbered messages to us, once one has arrived.
     pub their_chain: Option<PeerChain>,
-    /// What is to be said with a request that waits until a relay of ours is there
-    /// for the answer; may be empty.
+    /// The text of a request that is deferred until we have a relay for the answer. May be empty.
     pub asking: Option<String>,
-    /// For the day on which a key is lost.
+    /// State for recovery from a lost key.
     pub recovery: Recovery,
-    /// By our clock.
+    /// When they were added, by our clock.
     pub added_at: UnixMillis,
 }
 
 impl fmt::Debug for Contact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Card and invite hold keys that only contacts have.
+        // Omit the card and invite, which hold contact-only secrets.
         f.debug_struct("Contact")
             .field("identity", &self.identity)
             .field("standing", &self.standing)
@@ -275,32 +271,32 @@ impl fmt::Debug for Contact {
     }
 }
 
-/// A message that the user wrote.
+/// An outgoing message.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OutgoingMessage {
-    /// Its name.
+    /// The message id.
     pub message_id: MessageId,
-    /// For whom.
+    /// The recipient.
     pub contact: IdentityKey,
     /// The signed bytes, kept so that the message can be sealed again.
     pub signed: Vec<u8>,
     /// The signature over them.
     pub signature: [u8; 64],
-    /// What kind of body the signed bytes hold.
+    /// The type of the body.
     pub body_type: BodyType,
-    /// Its number in our chain to them; 0 where it has none.
+    /// Its counter in our chain to the recipient; 0 if it has none.
     pub counter: u64,
-    /// The text as it is shown and searched.
+    /// The text, for display and search.
     pub text: String,
-    /// By our clock; also `sent_at` in the signed bytes.
+    /// Time of writing by our clock; equal to `sent_at` in the signed bytes.
     pub written_at: UnixMillis,
-    /// The envelope that holds it, unless it waits for a key.
+    /// Its current envelope, or `None` while it waits for a key.
     pub envelope_id: Option<EnvelopeId>,
-    /// Tries so far.
+    /// Attempts so far.
     pub attempts: u32,
-    /// When it is tried again, by our clock.
+    /// Time of the next retry, by our clock.
     pub next_try: Option<UnixMillis>,
-    /// Everything that is known about its way, oldest first.
+    /// The evidence of its delivery progress, oldest first.
     pub evidence: Vec<Evidence>,
 }
 
@@ -316,54 +312,53 @@ impl fmt::Debug for OutgoingMessage {
     }
 }
 
-/// One piece of evidence about an outgoing message.
+/// A piece of evidence about an outgoing message's delivery.
 ///
-/// `Debug` shows the length of a proof: the one of an accept holds a card.
+/// `Debug` prints only a proof's length, because the proof of an acceptance contains a card.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Evidence {
     /// A peer acknowledged that it has stored the envelope.
     Handed {
-        /// Which peer.
+        /// The peer.
         peer: IdentityKey,
-        /// By our clock.
+        /// The time, by our clock.
         at: UnixMillis,
     },
     /// The recipient's sealed and signed receipt.
     Receipt {
-        /// What it says.
+        /// The kind of receipt.
         kind: ReceiptKind,
-        /// When it came, by our clock.
+        /// Arrival time, by our clock.
         at: UnixMillis,
-        /// The receipt's signed bytes and signature: proof to ourselves later. All the
-        /// messages that it names share them.
+        /// The receipt's signed bytes and signature, kept as proof. Shared by all messages that the
+        /// receipt covers.
         proof: Arc<[u8]>,
     },
-    /// The user gave up on it.
+    /// The user cancelled the message.
     Cancelled {
-        /// By our clock.
+        /// The time, by our clock.
         at: UnixMillis,
     },
-    /// Everything was tried until the limit.
+    /// Delivery was attempted until the time limit.
     GaveUp {
-        /// By our clock.
+        /// The time, by our clock.
         at: UnixMillis,
     },
-    /// A relay of the recipient's signed that it stored an envelope with the
-    /// message.
+    /// One of the recipient's relays signed that it stored an envelope with the message.
     AtRelay {
-        /// Which relay.
+        /// The relay.
         relay: RelayKey,
-        /// When its word came, by our clock.
+        /// Arrival time of the storage receipt, by our clock.
         at: UnixMillis,
-        /// Until when it keeps the envelope at most, by its clock.
+        /// Latest time until which the relay keeps the envelope, by its clock.
         store_until: UnixMillis,
-        /// What [`crate::records::StorageProof`] reads: its signed word, whole.
+        /// The encoded [`crate::records::StorageProof`], with the complete signed receipt.
         proof: Arc<[u8]>,
     },
 }
 
 impl Evidence {
-    /// Whether it says that this relay stored a message.
+    /// Returns true if this is evidence that the relay `wanted` stored the message.
     pub fn is_at_relay(&self, wanted: &RelayKey) -> bool {
         matches!(self, Self::AtRelay { relay, .. } if relay == wanted)
     }
@@ -394,50 +389,50 @@ impl fmt::Debug for Evidence {
     }
 }
 
-/// Why an envelope is held.
+/// The reason an envelope is held.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// It holds a message of ours.
+    /// It contains one of our messages.
     Message(MessageId),
-    /// It holds receipts of ours.
+    /// It contains our receipts.
     Receipt,
     /// It is carried for others.
     Carried,
 }
 
-/// An envelope that is held to be handed over.
+/// An envelope held for delivery.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HeldEnvelope {
     /// The immutable bytes with their id.
     pub envelope: Envelope,
-    /// For whom; of a carried one, who gave it.
+    /// The recipient or, for a carried envelope, the peer that handed it over.
     pub contact: IdentityKey,
-    /// What it is for.
+    /// The reason it is held.
     pub purpose: Purpose,
     /// log₂ of the copies that may still be made.
     pub ttl: u8,
-    /// Proof for a relay that a contact sent it; 16 bytes, or empty.
+    /// The stamp that proves to a relay that a contact sent it; 16 bytes, or empty.
     pub stamp: Vec<u8>,
-    /// The key that makes holders forget it; carriers do not have it.
+    /// The key that lets holders delete it. Carriers do not have it.
     pub purge_key: Option<PurgeKey>,
 }
 
 impl HeldEnvelope {
-    /// Whether it is for somebody's intro mailbox: carried by nobody.
+    /// Returns true if the envelope is for an intro mailbox. Such envelopes are never carried.
     pub const fn is_for_stranger(&self) -> bool {
-        // Contacts' mail has a stamp; what is carried is as its giver had it.
+        // Envelopes for contact mailboxes have a stamp. Carried ones are kept as received.
         self.stamp.is_empty() && !matches!(self.purpose, Purpose::Carried)
     }
 }
 
-/// A message for us.
+/// An incoming message.
 #[derive(Debug, Clone, PartialEq)]
 pub struct IncomingMessage {
-    /// Its name.
+    /// The message id.
     pub message_id: MessageId,
-    /// Who wrote it, proved by signature.
+    /// The sender, authenticated by signature.
     pub contact: IdentityKey,
-    /// What receipts for it carry.
+    /// The hash that receipts for it carry.
     pub signed_hash: SignedHash,
     /// When it was written, by the sender's clock.
     pub sent_at: UnixMillis,
@@ -445,13 +440,13 @@ pub struct IncomingMessage {
     pub received_at: UnixMillis,
     /// The sender's chain.
     pub chain_id: ChainId,
-    /// Its number in that chain.
+    /// Its counter in that chain.
     pub counter: u64,
-    /// What it says.
+    /// The content.
     pub body: Body,
-    /// When our last receipt for it was made.
+    /// When we last created a receipt for it.
     pub receipt_at: Option<UnixMillis>,
-    /// Whether the user has seen it.
+    /// True if the user has read it.
     pub read: bool,
 }
 

@@ -1,22 +1,22 @@
-//! Reading and writing the drawn byte layouts of the spec.
+//! Reader and writer for the byte layouts in the spec.
 //!
-//! Integers are big-endian and of fixed width; everything of variable length
-//! has its length in front (CNV-03). A [`Reader`] never allocates more than it
-//! was given and reports the field at which the bytes ran out.
+//! Integers are fixed-width and big-endian; variable-length fields are length-prefixed (CNV-03). A
+//! [`Reader`] never allocates more than its input and reports the field at which the input was
+//! truncated.
 
-/// Why bytes are not the layout that they should be.
+/// Error from parsing a byte layout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum LayoutError {
-    /// The bytes end inside this field.
+    /// The input ends inside this field.
     #[error("unexpected end of input in `{0}`")]
     Truncated(&'static str),
     /// There are bytes after the last field.
     #[error("{0} trailing bytes after the last field")]
     Trailing(usize),
-    /// A length or count is over its limit.
+    /// A length or count exceeds its limit.
     #[error("`{field}` is too large ({found}, limit {limit})")]
     TooLong {
-        /// The field whose length or count it is.
+        /// Name of the offending field.
         field: &'static str,
         /// The value found.
         found: usize,
@@ -25,7 +25,7 @@ pub enum LayoutError {
     },
 }
 
-/// Takes fields off the front of a byte slice.
+/// Cursor that reads fields from a byte slice.
 #[derive(Debug, Clone)]
 pub struct Reader<'a> {
     rest: &'a [u8],
@@ -33,25 +33,27 @@ pub struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Starts at the first byte.
+    /// Creates a reader positioned at the first byte.
     pub const fn new(bytes: &'a [u8]) -> Self {
         Self { rest: bytes, whole: bytes }
     }
 
-    /// The next `len` bytes.
+    /// Reads the next `len` bytes.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when fewer are left.
+    ///
+    /// [`LayoutError::Truncated`] if fewer remain.
     pub fn take(&mut self, field: &'static str, len: usize) -> Result<&'a [u8], LayoutError> {
         let (head, rest) = self.rest.split_at_checked(len).ok_or(LayoutError::Truncated(field))?;
         self.rest = rest;
         Ok(head)
     }
 
-    /// The next `N` bytes as an array.
+    /// Reads the next `N` bytes as an array.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when fewer are left.
+    ///
+    /// [`LayoutError::Truncated`] if fewer remain.
     pub fn array<const N: usize>(&mut self, field: &'static str) -> Result<[u8; N], LayoutError> {
         let (head, rest) =
             self.rest.split_first_chunk::<N>().ok_or(LayoutError::Truncated(field))?;
@@ -59,70 +61,78 @@ impl<'a> Reader<'a> {
         Ok(*head)
     }
 
-    /// An 8-bit unsigned integer.
+    /// Reads an 8-bit unsigned integer.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when no byte is left.
+    ///
+    /// [`LayoutError::Truncated`] if no bytes remain.
     pub fn u8(&mut self, field: &'static str) -> Result<u8, LayoutError> {
         Ok(u8::from_be_bytes(self.array(field)?))
     }
 
-    /// A 16-bit big-endian unsigned integer.
+    /// Reads a 16-bit big-endian unsigned integer.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when fewer than 2 bytes are left.
+    ///
+    /// [`LayoutError::Truncated`] if fewer than 2 bytes remain.
     pub fn u16(&mut self, field: &'static str) -> Result<u16, LayoutError> {
         Ok(u16::from_be_bytes(self.array(field)?))
     }
 
-    /// A 32-bit big-endian unsigned integer.
+    /// Reads a 32-bit big-endian unsigned integer.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when fewer than 4 bytes are left.
+    ///
+    /// [`LayoutError::Truncated`] if fewer than 4 bytes remain.
     pub fn u32(&mut self, field: &'static str) -> Result<u32, LayoutError> {
         Ok(u32::from_be_bytes(self.array(field)?))
     }
 
-    /// A 64-bit big-endian unsigned integer.
+    /// Reads a 64-bit big-endian unsigned integer.
     ///
     /// # Errors
-    /// [`LayoutError::Truncated`] when fewer than 8 bytes are left.
+    ///
+    /// [`LayoutError::Truncated`] if fewer than 8 bytes remain.
     pub fn u64(&mut self, field: &'static str) -> Result<u64, LayoutError> {
         Ok(u64::from_be_bytes(self.array(field)?))
     }
 
-    /// Bytes with an 8-bit length in front.
+    /// Reads bytes with an 8-bit length prefix.
     ///
     /// # Errors
-    /// [`LayoutError::TooLong`] over `limit`, [`LayoutError::Truncated`] when
-    /// the bytes end early.
+    ///
+    /// [`LayoutError::TooLong`] if the length exceeds `limit`, [`LayoutError::Truncated`] if the
+    /// input ends early.
     pub fn bytes8(&mut self, field: &'static str, limit: usize) -> Result<&'a [u8], LayoutError> {
         let len = usize::from(self.u8(field)?);
         self.limited(field, len, limit)
     }
 
-    /// Bytes with a 16-bit length in front.
+    /// Reads bytes with a 16-bit length prefix.
     ///
     /// # Errors
-    /// As [`Reader::bytes8`].
+    ///
+    /// See [`Reader::bytes8`].
     pub fn bytes16(&mut self, field: &'static str, limit: usize) -> Result<&'a [u8], LayoutError> {
         let len = usize::from(self.u16(field)?);
         self.limited(field, len, limit)
     }
 
-    /// Bytes with a 32-bit length in front.
+    /// Reads bytes with a 32-bit length prefix.
     ///
     /// # Errors
-    /// As [`Reader::bytes8`].
+    ///
+    /// See [`Reader::bytes8`].
     pub fn bytes32(&mut self, field: &'static str, limit: usize) -> Result<&'a [u8], LayoutError> {
         let len = self.u32(field)? as usize;
         self.limited(field, len, limit)
     }
 
-    /// A count of 8 bits with an upper bound.
+    /// Reads an 8-bit count of at most `limit`.
     ///
     /// # Errors
-    /// As [`Reader::bytes8`].
+    ///
+    /// See [`Reader::bytes8`].
     pub fn count8(&mut self, field: &'static str, limit: usize) -> Result<usize, LayoutError> {
         let found = usize::from(self.u8(field)?);
         // req: CNV-05
@@ -132,20 +142,21 @@ impl<'a> Reader<'a> {
         Ok(found)
     }
 
-    /// Everything from the first byte of the layout up to here.
+    /// Returns the bytes read so far.
     pub fn consumed(&self) -> &'a [u8] {
         &self.whole[..self.whole.len() - self.rest.len()]
     }
 
-    /// Everything that was not read yet.
+    /// Returns the unread bytes.
     pub const fn rest(&self) -> &'a [u8] {
         self.rest
     }
 
-    /// Ends the layout.
+    /// Checks that the whole input was consumed.
     ///
     /// # Errors
-    /// [`LayoutError::Trailing`] when bytes are left over.
+    ///
+    /// [`LayoutError::Trailing`] if bytes remain.
     pub fn finish(self) -> Result<(), LayoutError> {
         // req: CNV-05
         if !self.rest.is_empty() {
@@ -168,25 +179,25 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Appends fields to a byte vector.
+/// Builder that appends fields to a byte vector.
 ///
-/// Lengths that do not fit their prefix are a bug of the caller, who checks
-/// limits before building: the `bytes*` methods panic on them.
+/// The caller must check limits first: the `bytes*` methods panic if a length does not fit its
+/// prefix.
 #[derive(Debug, Clone, Default)]
 pub struct Writer(Vec<u8>);
 
 impl Writer {
-    /// Starts empty.
+    /// Creates an empty writer.
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// Starts empty with room for `capacity` bytes.
+    /// Creates an empty writer with room for `capacity` bytes.
     pub fn with_capacity(capacity: usize) -> Self {
         Self(Vec::with_capacity(capacity))
     }
 
-    /// Appends bytes as they are.
+    /// Appends bytes without a length prefix.
     #[must_use]
     pub fn raw(mut self, bytes: &[u8]) -> Self {
         self.0.extend_from_slice(bytes);
@@ -217,42 +228,45 @@ impl Writer {
         self.raw(&value.to_be_bytes())
     }
 
-    /// Appends bytes with an 8-bit length in front.
+    /// Appends bytes with an 8-bit length prefix.
     ///
     /// # Panics
-    /// When there are more than 255.
+    ///
+    /// If there are more than 255 bytes.
     #[must_use]
     pub fn bytes8(self, bytes: &[u8]) -> Self {
         let len = u8::try_from(bytes.len()).expect("the caller keeps 8-bit lengths");
         self.u8(len).raw(bytes)
     }
 
-    /// Appends bytes with a 16-bit length in front.
+    /// Appends bytes with a 16-bit length prefix.
     ///
     /// # Panics
-    /// When there are more than 65,535.
+    ///
+    /// If there are more than 65,535 bytes.
     #[must_use]
     pub fn bytes16(self, bytes: &[u8]) -> Self {
         let len = u16::try_from(bytes.len()).expect("the caller keeps 16-bit lengths");
         self.u16(len).raw(bytes)
     }
 
-    /// Appends bytes with a 32-bit length in front.
+    /// Appends bytes with a 32-bit length prefix.
     ///
     /// # Panics
-    /// When there are more than 4,294,967,295.
+    ///
+    /// If there are more than 4,294,967,295 bytes.
     #[must_use]
     pub fn bytes32(self, bytes: &[u8]) -> Self {
         let len = u32::try_from(bytes.len()).expect("the caller keeps 32-bit lengths");
         self.u32(len).raw(bytes)
     }
 
-    /// What was appended.
+    /// Returns the written bytes.
     pub fn into_vec(self) -> Vec<u8> {
         self.0
     }
 
-    /// What was appended so far.
+    /// Returns the bytes written so far.
     pub fn as_slice(&self) -> &[u8] {
         &self.0
     }

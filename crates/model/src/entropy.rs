@@ -1,14 +1,14 @@
-//! Randomness as a value: the machines have no generator of their own.
+//! Injected randomness. The state machines have no RNG of their own.
 
 /// A source of cryptographically secure random bytes.
 ///
-/// The node fills from the operating system; tests and the simulator fill from
-/// a seed, which makes every run repeatable.
+/// The node uses the OS RNG. Tests and the simulator use a seeded RNG, which makes runs
+/// reproducible.
 pub trait Entropy {
     /// Fills `out` with random bytes.
     fn fill(&mut self, out: &mut [u8]);
 
-    /// `N` random bytes.
+    /// Returns `N` random bytes.
     fn bytes<const N: usize>(&mut self) -> [u8; N]
     where
         Self: Sized,
@@ -17,7 +17,7 @@ pub trait Entropy {
     }
 }
 
-/// `N` random bytes, also from a `dyn Entropy`.
+/// Returns `N` random bytes. Also works with `dyn Entropy`.
 pub fn array<const N: usize>(entropy: &mut (impl Entropy + ?Sized)) -> [u8; N] {
     let mut out = [0; N];
     entropy.fill(&mut out);

@@ -1,13 +1,12 @@
-//! The envelope: what is routed, carried and stored (spec/envelope.md).
+//! The envelope, the unit that is routed, carried and stored (spec/envelope.md).
 //!
 //! ```text
 //! layout u8 · suite u16 · mailbox 32 · key_id 8 · expires_at u64 · purge_hash 32
 //!   · ext_len u16 · ext · sealed_len u32 · sealed
 //! ```
 //!
-//! An envelope is immutable bytes. [`Envelope::parse`] is the only way to have
-//! one, and it computes the id from those bytes, so an id that a peer claims is
-//! never used for anything.
+//! An envelope is immutable. Every envelope goes through [`Envelope::parse`], which computes the id
+//! from the bytes, so an id claimed by a peer is never used.
 
 use crate::bytes::{LayoutError, Reader, Writer};
 use crate::hash::{self, label};
@@ -18,20 +17,20 @@ use crate::limits::{
 };
 use crate::time::UnixMillis;
 
-/// Why bytes are not an envelope.
+/// Error from parsing an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum EnvelopeError {
-    /// The bytes are not the layout (ENV-01).
+    /// The bytes do not match the layout (ENV-01).
     #[error("malformed envelope: {0}")]
     Layout(#[from] LayoutError),
-    /// A layout number that this version does not know (ENV-02).
+    /// The layout number is unknown to this version (ENV-02).
     #[error("unknown envelope layout {0}")]
     UnknownLayout(u8),
     /// `expires_at` is not a whole hour (ENV-04).
     #[error("the expiry is not a whole hour")]
     ExpiryNotWholeHour,
-    /// Suite 1 with a sealed part that is no bucket (ENV-08).
+    /// The sealed part's length matches no padding bucket of suite 1 (ENV-08).
     #[error("the sealed part's size ({0} bytes) is not a bucket of suite 1")]
     NoBucket(usize),
     /// An empty sealed part (ENV-09).
@@ -39,28 +38,29 @@ pub enum EnvelopeError {
     Empty,
 }
 
-/// The fields in front of an envelope's sealed part.
+/// The fields that precede an envelope's sealed part.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EnvelopeHeader {
     /// Cryptographic suite of the sealed part.
     pub suite: u16,
-    /// Whom it is for, under the only name that envelopes show.
+    /// The recipient's mailbox, the only recipient identifier an envelope reveals.
     pub mailbox: MailboxKey,
-    /// Which sealing key opens it.
+    /// Id of the sealing key that opens the envelope.
     pub key_id: KeyId,
-    /// When carriers and relays may forget it; a whole hour.
+    /// Time after which carriers and relays may delete the envelope. Always a whole hour.
     pub expires_at: UnixMillis,
-    /// What a purge key must hash to.
+    /// Hash of the purge key.
     pub purge_hash: PurgeHash,
-    /// Extension bytes, empty in version 1, carried intact; at most 256.
+    /// Up to 256 extension bytes, forwarded unchanged. Empty in version 1.
     pub ext: Vec<u8>,
 }
 
 impl EnvelopeHeader {
-    /// The header's bytes, from `layout` up to the end of `ext`.
+    /// Encodes the header, from `layout` to the end of `ext`.
     ///
     /// # Panics
-    /// When `ext` is longer than 65,535 bytes.
+    ///
+    /// If `ext` is longer than 65,535 bytes.
     pub fn to_bytes(&self) -> Vec<u8> {
         Writer::with_capacity(crate::limits::ENVELOPE_HEADER_BYTES + self.ext.len())
             .u8(ENVELOPE_LAYOUT)
@@ -74,7 +74,7 @@ impl EnvelopeHeader {
     }
 }
 
-/// An envelope whose bytes are the layout and whose id was computed from them.
+/// A well-formed envelope, with the id computed from its bytes.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Envelope {
     bytes: Vec<u8>,
@@ -84,10 +84,11 @@ pub struct Envelope {
 }
 
 impl Envelope {
-    /// Puts a header and a sealed part together.
+    /// Builds an envelope from a header and a sealed part.
     ///
     /// # Errors
-    /// As [`Envelope::parse`], which checks the result.
+    ///
+    /// See [`Envelope::parse`], which validates the result.
     pub fn build(header: &EnvelopeHeader, sealed: &[u8]) -> Result<Self, EnvelopeError> {
         let bytes = Writer::with_capacity(ENVELOPE_BYTES_MAX.min(2048 + sealed.len()))
             .raw(&header.to_bytes())
@@ -96,13 +97,13 @@ impl Envelope {
         Self::parse(bytes)
     }
 
-    /// Checks bytes from outside and computes the id.
+    /// Validates untrusted bytes and computes the id.
     ///
     /// # Errors
-    /// In checking order: an unknown layout, bytes that are not the layout, an
-    /// expiry that is not a whole hour, and for suite 1 a sealed part that is no
-    /// bucket. A suite that is not known is no error: it is carried unopened
-    /// (ENV-03).
+    ///
+    /// In the order checked: unknown layout, malformed bytes, an expiry that is not a whole hour,
+    /// and (for suite 1) a sealed part that matches no bucket. An unknown suite is not an error;
+    /// such envelopes are forwarded unopened (ENV-03).
     pub fn parse(bytes: Vec<u8>) -> Result<Self, EnvelopeError> {
         let mut reader = Reader::new(&bytes);
         let layout = reader.u8("layout")?;
@@ -140,43 +141,43 @@ impl Envelope {
         Ok(Self { bytes, header, header_len, id })
     }
 
-    /// The id that these bytes have, or would have if they were an envelope
-    /// (ENV-07); a refusal names what it refuses by it.
+    /// Computes the envelope id of `bytes` without validating them (ENV-07). Rejections use it to
+    /// identify malformed input.
     pub fn id_of(bytes: &[u8]) -> EnvelopeId {
         EnvelopeId::from_bytes(hash::labelled(label::ENVELOPE_ID, &[bytes]))
     }
 
-    /// The id: the hash of exactly [`Envelope::as_bytes`] (ENV-07).
+    /// Returns the id, the hash of exactly [`Envelope::as_bytes`] (ENV-07).
     pub const fn id(&self) -> EnvelopeId {
         self.id
     }
 
-    /// The fields in front of the sealed part.
+    /// Returns the parsed header.
     pub const fn header(&self) -> &EnvelopeHeader {
         &self.header
     }
 
-    /// The header's bytes as they stand in the envelope.
+    /// Returns the header as encoded in the envelope.
     pub fn header_bytes(&self) -> &[u8] {
         &self.bytes[..self.header_len]
     }
 
-    /// The sealed part.
+    /// Returns the sealed part.
     pub fn sealed(&self) -> &[u8] {
         &self.bytes[self.header_len + 4..]
     }
 
-    /// The whole envelope.
+    /// Returns the encoded envelope.
     pub fn as_bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// The whole envelope.
+    /// Converts into the encoded envelope.
     pub fn into_bytes(self) -> Vec<u8> {
         self.bytes
     }
 
-    /// Whether `key` is the key that lets holders forget this envelope (ENV-06).
+    /// Returns true if `key` is the purge key that lets holders delete this envelope (ENV-06).
     pub fn is_purged_by(&self, key: &PurgeKey) -> bool {
         purge_hash(key) == self.header.purge_hash
     }
@@ -188,18 +189,18 @@ impl core::fmt::Debug for Envelope {
     }
 }
 
-/// The commitment that an envelope's header makes to its purge key (ENV-06).
+/// Computes the header's commitment to a purge key (ENV-06).
 pub fn purge_hash(key: &PurgeKey) -> PurgeHash {
     PurgeHash::from_bytes(hash::labelled(label::PURGE_HASH, &[key.as_bytes()]))
 }
 
-/// The name of a sealing key in an envelope's header (ENV-05).
+/// Computes the id that identifies a sealing key in an envelope header (ENV-05).
 pub fn key_id(sealing_public: &[u8]) -> KeyId {
     let hash = hash::labelled(label::SEALING_KEY_ID, &[sealing_public]);
     KeyId::try_from(&hash[..8]).expect("eight bytes of thirty-two")
 }
 
-/// Whether suite 1 can have produced a sealed part of `len` bytes.
+/// Returns true if `len` is a valid length for a sealed part of suite 1.
 fn is_suite_1_size(len: usize) -> bool {
     BUCKETS.into_iter().any(|bucket| SUITE_1_ENC_BYTES + bucket + SUITE_1_TAG_BYTES == len)
 }

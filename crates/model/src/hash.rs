@@ -1,8 +1,8 @@
-//! The one hash function, and the labels that keep its uses apart.
+//! The protocol's only hash function and its domain separation labels.
 //!
-//! BLAKE2b (RFC 7693) with a digest length of 32 bytes in its parameter block.
-//! A label is `"tortalk/v1/<use>\0"`; the closing zero byte makes the table
-//! prefix-free, so no two uses can ever hash the same input (CNV-07).
+//! The hash is BLAKE2b (RFC 7693) with a 32-byte digest length in its parameter block. Labels have
+//! the form `"tortalk/v1/<use>\0"`. The trailing zero byte makes the set prefix-free, so two uses
+//! never hash the same input (CNV-07).
 
 use blake2::Blake2bMac;
 use blake2::digest::consts::U32;
@@ -24,13 +24,13 @@ pub mod label {
     pub const INVITE_SUM: &[u8] = b"tortalk/v1/invite-sum\0";
     /// The safety number of two identities.
     pub const SAFETY_NUMBER: &[u8] = b"tortalk/v1/safety-number\0";
-    /// The stamp of a contact on an envelope (keyed).
+    /// A contact's stamp on an envelope (keyed).
     pub const STAMP: &[u8] = b"tortalk/v1/stamp\0";
     /// The `info` of HPKE.
     pub const SEAL: &[u8] = b"tortalk/v1/seal\0";
     /// The prologue of the link handshake.
     pub const LINK: &[u8] = b"tortalk/v1/link\0";
-    /// What two people have in common, by which one recognises the other on a link.
+    /// The pair secret by which two contacts recognise each other on a link.
     pub const LINK_PAIR: &[u8] = b"tortalk/v1/link-pair\0";
     /// The tag by which a responder lets a contact recognise it (keyed).
     pub const LINK_TAG: &[u8] = b"tortalk/v1/link-tag\0";
@@ -46,25 +46,25 @@ pub mod label {
     pub const SIGN_MAILBOX_PROOF: &[u8] = b"tortalk/v1/sign/mailbox-proof\0";
     /// The associated data of the sealed card in a drop.
     pub const CARD_DROP: &[u8] = b"tortalk/v1/card-drop\0";
-    /// A relay's signature over who it is and what its clock says.
+    /// A relay's signature over its identity and current time.
     pub const SIGN_RELAY_INFO: &[u8] = b"tortalk/v1/sign/relay-info\0";
-    /// A relay's signature over the ids of what it stored.
+    /// A relay's signature over the ids of the envelopes it stored.
     pub const SIGN_RELAY_RECEIPT: &[u8] = b"tortalk/v1/sign/relay-receipt\0";
     /// A mailbox key's signature over a relay's challenge.
     pub const SIGN_RELAY_PULL: &[u8] = b"tortalk/v1/sign/relay-pull\0";
-    /// A mailbox key's signature over what lies in its card drop.
+    /// A mailbox key's signature over the contents of its card drop.
     pub const SIGN_CARD_DROP: &[u8] = b"tortalk/v1/sign/card-drop\0";
 
     /// The checksum of a recovery code.
     pub const RECOVERY_SUM: &[u8] = b"tortalk/v1/recovery-sum\0";
-    /// The seed of the recovery key that a code stands for.
+    /// The recovery key seed derived from a recovery code.
     pub const RECOVERY_SEED: &[u8] = b"tortalk/v1/recovery-seed\0";
-    /// The hash of a recovery key, as cards show it.
+    /// The hash of a recovery key, as published in cards.
     pub const RECOVERY_HASH: &[u8] = b"tortalk/v1/recovery-hash\0";
-    /// A recovery key's signature over what becomes of an identity.
+    /// A recovery key's signature over a statement about an identity.
     pub const SIGN_RECOVERY: &[u8] = b"tortalk/v1/sign/recovery\0";
 
-    /// Every label, for the check that the table is prefix-free.
+    /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
         ENVELOPE_ID,
         PURGE_HASH,
@@ -96,8 +96,8 @@ pub mod label {
 
 /// BLAKE2b-256 over the concatenation of `parts`, without a label.
 ///
-/// Only `message_id` is made this way, because its formula is older than the
-/// labels (SEA-11). Everything else uses [`labelled`].
+/// Used only for `message_id`, whose formula predates the labels (SEA-11). Everything else uses
+/// [`labelled`].
 pub fn unlabelled(parts: &[&[u8]]) -> [u8; 32] {
     let mut hash = Blake2b256::new();
     for part in parts {

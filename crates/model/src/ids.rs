@@ -1,14 +1,14 @@
-//! The fixed-length names of things.
+//! Fixed-length identifiers.
 //!
-//! Each is its own type, so that a mailbox can never be passed where an
-//! identity is meant. None of them proves anything: a key's bytes become a key
-//! that was checked only in `tortalk-keys`.
+//! Each is a distinct newtype, so a mailbox key cannot be passed as an identity key. The types
+//! imply no validation: keys are checked only in `tortalk-keys`.
 
 use core::fmt;
 
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
-/// Ids are shown by the thousand: each goes out in pieces of text, not digit by digit.
+/// Writes `bytes` as hex. Writes in chunks instead of digit by digit, because ids are formatted in
+/// bulk.
 fn write_hex(bytes: &[u8], f: &mut fmt::Formatter<'_>) -> fmt::Result {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
     for part in bytes.chunks(32) {
@@ -33,12 +33,12 @@ macro_rules! byte_id {
             /// Length in bytes.
             pub const LEN: usize = $len;
 
-            /// Wraps the bytes; any bytes are an id.
+            /// Wraps the bytes without validation.
             pub const fn from_bytes(bytes: [u8; $len]) -> Self {
                 Self(bytes)
             }
 
-            /// The bytes.
+            /// Returns the raw bytes.
             pub const fn as_bytes(&self) -> &[u8; $len] {
                 &self.0
             }
@@ -59,7 +59,7 @@ macro_rules! byte_id {
         }
 
         impl fmt::Debug for $name {
-            /// The first four bytes: enough to tell two apart in a log.
+            /// Prints the first four bytes, enough to distinguish ids in a log.
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 write!(f, "{}(", stringify!($name))?;
                 write_hex(&self.0[..4], f)?;
@@ -70,32 +70,32 @@ macro_rules! byte_id {
 }
 
 byte_id!(
-    /// An Ed25519 public key that *is* a person (spec/identity.md).
+    /// The Ed25519 public key that identifies a user (spec/identity.md).
     IdentityKey, 32
 );
 byte_id!(
-    /// An Ed25519 public key that names a mailbox: the only name that envelopes
-    /// and relays show (spec/identity.md).
+    /// The Ed25519 public key that identifies a mailbox. It is the only recipient identifier
+    /// visible in envelopes and to relays (spec/identity.md).
     MailboxKey, 32
 );
 byte_id!(
-    /// An Ed25519 public key that names a relay (spec/identity.md).
+    /// The Ed25519 public key that identifies a relay (spec/identity.md).
     RelayKey, 32
 );
 byte_id!(
-    /// One of a person's devices; random, made with the profile.
+    /// Random id of one of a user's devices, generated with the profile.
     DeviceId, 8
 );
 byte_id!(
-    /// One start of one node; random, never stored.
+    /// Random id of one run of a node. Never stored.
     InstanceId, 16
 );
 byte_id!(
-    /// One life of a node's database; a new one means that what it held is gone.
+    /// Id of a node's database. A new id means that the previous contents are lost.
     StoreId, 16
 );
 byte_id!(
-    /// One life of a relay's database: sequences are numbered within one.
+    /// Epoch of a relay's database. Sequence numbers are scoped to one epoch.
     Epoch, 16
 );
 byte_id!(
@@ -107,11 +107,11 @@ byte_id!(
     EnvelopeId, 32
 );
 byte_id!(
-    /// The stable name of a message, the same however often it is sealed (SEA-11).
+    /// The id of a message, stable across resealing (SEA-11).
     MessageId, 32
 );
 byte_id!(
-    /// The hash of a message's signed bytes, as receipts carry it (DLV-06).
+    /// The hash of a message's signed bytes, as carried in receipts (DLV-06).
     SignedHash, 32
 );
 byte_id!(
@@ -119,27 +119,27 @@ byte_id!(
     PurgeHash, 32
 );
 byte_id!(
-    /// What makes two messages of the same text different messages.
+    /// Nonce that distinguishes two messages with the same text.
     Nonce, 16
 );
 byte_id!(
-    /// One numbered sequence of messages from one device to one contact.
+    /// Id of a numbered sequence of messages from one device to one contact.
     ChainId, 8
 );
 
 byte_id!(
-    /// An Ed25519 public key whose secret half stands on paper alone: it says what becomes of
-    /// an identity that was lost (spec/identity.md, section 7).
+    /// An Ed25519 public key whose secret exists only on the recovery sheet. It signs statements
+    /// about a lost identity (spec/identity.md, section 7).
     RecoveryKey, 32
 );
 byte_id!(
-    /// The hash of a [`RecoveryKey`], by which contacts know it before it is used.
+    /// The hash of a [`RecoveryKey`], which commits to the key before it is used.
     RecoveryHash, 32
 );
 
-/// The key whose publication lets holders forget an envelope (ENV-06).
+/// The key that, once published, lets holders delete an envelope (ENV-06).
 ///
-/// Secret until it is published: no `Display`, and `Debug` shows nothing.
+/// It is secret until then, so it has no `Display` and its `Debug` is redacted.
 #[derive(Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
 pub struct PurgeKey([u8; 32]);
 
@@ -147,12 +147,12 @@ impl PurgeKey {
     /// Length in bytes.
     pub const LEN: usize = 32;
 
-    /// Wraps the bytes; any bytes are a purge key.
+    /// Wraps the bytes without validation.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    /// The bytes.
+    /// Returns the raw bytes.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }

@@ -1,13 +1,13 @@
-//! The stable name of a message (spec/seal.md).
+//! Stable message ids (spec/seal.md).
 
 use crate::hash;
 use crate::ids::{IdentityKey, MessageId, Nonce};
 
-/// `message_id` = BLAKE2b-256(base64(sender) ‖ `|` ‖ base64(recipient) ‖ nonce),
-/// standard base64 with padding (SEA-11).
+/// `message_id` = BLAKE2b-256(base64(sender) ‖ `|` ‖ base64(recipient) ‖ nonce), using standard
+/// base64 with padding (SEA-11).
 ///
-/// The formula is the one of the first torTalk, kept by name: it depends on no
-/// key that changes, so a message that is sealed again is the same message.
+/// The formula is retained from the first torTalk. It depends on no rotating key, so a resealed
+/// message keeps its id.
 pub fn message_id(sender: &IdentityKey, recipient: &IdentityKey, nonce: &Nonce) -> MessageId {
     MessageId::from_bytes(hash::unlabelled(&[
         &base64_of_key(sender.as_bytes()),

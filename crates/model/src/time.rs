@@ -1,30 +1,30 @@
-//! Time as a value: nothing in the protocol reads a clock, it is told.
+//! Time types. Protocol code never reads a clock; the caller passes the time in.
 
 use core::fmt;
 use core::ops::Add;
 use core::time::Duration;
 
-/// Milliseconds since 1970-01-01T00:00:00Z by somebody's wall clock.
+/// Wall-clock time in milliseconds since 1970-01-01T00:00:00Z.
 ///
-/// Wall clocks are wrong, jump, and are chosen by their owner; timers use
+/// Wall clocks can be wrong, can jump, and are controlled by their owner. Timers use
 /// [`MonoMillis`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct UnixMillis(pub u64);
 
 impl UnixMillis {
-    /// This time plus `duration`, at most the end of time.
+    /// Adds `duration`, saturating at the maximum.
     #[must_use]
     pub const fn saturating_add(self, duration: Duration) -> Self {
         Self(self.0.saturating_add(duration.as_millis() as u64))
     }
 
-    /// This time minus `duration`, at least the epoch.
+    /// Subtracts `duration`, saturating at the Unix epoch.
     #[must_use]
     pub const fn saturating_sub(self, duration: Duration) -> Self {
         Self(self.0.saturating_sub(duration.as_millis() as u64))
     }
 
-    /// This time rounded up to a whole hour, as expiries are (ENV-04).
+    /// Rounds up to a whole hour, as required for expiries (ENV-04).
     #[must_use]
     pub const fn ceil_to_hour(self) -> Self {
         const HOUR: u64 = 3_600_000;
@@ -41,12 +41,12 @@ impl fmt::Display for UnixMillis {
     }
 }
 
-/// Milliseconds of a clock that only goes forward, from an arbitrary start.
+/// Monotonic time in milliseconds from an arbitrary origin.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct MonoMillis(pub u64);
 
 impl MonoMillis {
-    /// The time that has gone by since `earlier`; zero when it lies ahead.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later.
     #[must_use]
     pub const fn since(self, earlier: Self) -> Duration {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
@@ -61,12 +61,12 @@ impl Add<Duration> for MonoMillis {
     }
 }
 
-/// Both clocks at one moment.
+/// A simultaneous reading of both clocks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Now {
-    /// For what people and other nodes see.
+    /// Wall-clock time, for timestamps visible to users and other nodes.
     pub wall: UnixMillis,
-    /// For every timer.
+    /// Monotonic time, for all timers.
     pub mono: MonoMillis,
 }
 

@@ -1,4 +1,4 @@
-//! What holds of an envelope whatever is in it.
+//! Property tests for envelopes.
 
 use proptest::prelude::*;
 use tortalk_model::limits::{
@@ -23,7 +23,7 @@ fn header() -> impl Strategy<Value = EnvelopeHeader> {
     )
 }
 
-/// As long as suite 1 makes it; any content.
+/// Generates arbitrary content with a length that is valid for suite 1.
 fn sealed() -> impl Strategy<Value = Vec<u8>> {
     (0..4usize, any::<u8>()).prop_map(|(bucket, fill)| {
         vec![fill; SUITE_1_ENC_BYTES + BUCKETS[bucket] + SUITE_1_TAG_BYTES]
@@ -42,8 +42,8 @@ proptest! {
         prop_assert_eq!(read.id(), Envelope::id_of(made.as_bytes()));
     }
 
-    /// One byte changed, added or taken: either refused, or another envelope that
-    /// is exactly its bytes again.
+    /// After changing, inserting or removing one byte, the input is either rejected or parses as a
+    /// different envelope that re-encodes to the same bytes.
     #[test]
     fn whatever_is_read_is_written_as_it_came(
         header in header(),
@@ -54,7 +54,7 @@ proptest! {
     ) {
         let made = Envelope::build(&header, &sealed).expect("within every limit");
         let mut bytes = made.as_bytes().to_vec();
-        // Half of the changes hit the header, where the fields are.
+        // Aim half of the mutations at the header, which holds the fields.
         let fields = made.header_bytes().len() + 4;
         let at = at.index(if byte % 2 == 0 { bytes.len() } else { fields });
         bytes[at] = byte;

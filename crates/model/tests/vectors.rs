@@ -1,4 +1,4 @@
-//! The vectors of the envelope (spec/vectors/envelope.json).
+//! Envelope test vectors (spec/vectors/envelope.json).
 
 use tortalk_model::bytes::Writer;
 use tortalk_model::envelope::{key_id, purge_hash};
@@ -13,9 +13,9 @@ const ABOUT: &str = "op `parse`: `bytes` from outside become an envelope, whose 
     of the sealing key `public`; op `purge-hash`: the commitment to `purge_key`.";
 
 const HOUR: u64 = 3_600_000;
-/// From 1,024; the two smaller ones have vectors of their own.
+/// Buckets from 1,024 up. The two smaller ones have their own vectors.
 const BUCKETS: [u32; 7] = [1024, 2048, 4096, 8192, 16_384, 32_768, 65_536];
-/// A suite that no version knows.
+/// A suite number unknown to every version.
 const OTHER_SUITE: u16 = 0xfffe;
 
 #[test]
@@ -48,7 +48,7 @@ fn run(vector: &Vector) -> Outcome {
     }
 }
 
-/// `bytes` and the zeros behind them.
+/// Returns `bytes` followed by the vector's trailing zeros.
 fn whole(vector: &Vector) -> Vec<u8> {
     let zeros = if vector.input.contains_key("zeros") { vector.u64("zeros") } else { 0 };
     [vector.bytes("bytes"), vec![0; zeros as usize]].concat()
@@ -160,13 +160,13 @@ fn accepted() -> Vec<Vector> {
     ]
 }
 
-/// An envelope whose `sealed` is so many zeros.
+/// Sets the input to an envelope whose sealed part is `sealed` zero bytes.
 fn of_zeros(vector: Vector, header: &EnvelopeHeader, sealed: u32) -> Vector {
     let head = Writer::new().raw(&header.to_bytes()).u32(sealed).into_vec();
     vector.text("op", "parse").hex("bytes", head).number("zeros", sealed.into())
 }
 
-/// Every bucket of suite 1, and what is right beside it.
+/// Returns vectors for every bucket of suite 1 and the adjacent lengths.
 fn buckets() -> Vec<Vector> {
     let mut vectors = Vec::new();
     for bucket in BUCKETS {
@@ -180,7 +180,7 @@ fn buckets() -> Vec<Vector> {
         vectors.push(fits);
         for (word, sealed) in [("below", sealed - 1), ("above", sealed + 1)] {
             let id = format!("env-bucket-{bucket}-{word}");
-            // Above the largest bucket there is no room in any suite.
+            // No suite allows more than the largest bucket.
             let (comment, expect) = match sealed {
                 66_673 => ("A byte more than the largest `sealed`.", Verdict::Decode),
                 _ => ("A byte beside it.", Verdict::Rule),

@@ -1,4 +1,4 @@
-//! The two clocks of a node, read here and nowhere else in it.
+//! The node's wall clock and monotonic clock. No other module reads the time.
 
 mod system;
 
@@ -8,18 +8,18 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use tokio::sync::watch;
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 
-/// Both clocks; copies are the same clocks.
+/// The wall clock and the monotonic clock. Clones share their state.
 ///
-/// Nothing moves them in a program for people. A target of conformance tests does
-/// (spec/annex-targets.md, section 5), so that they need not wait for weeks.
+/// Production binaries never shift them. Conformance targets do (spec/annex-targets.md, section 5),
+/// so that tests need not wait for weeks.
 #[derive(Debug, Clone)]
 pub struct Clock {
-    /// By the clock that goes on while the computer sleeps.
+    /// The start time on the system clock that keeps running during suspend.
     start: Duration,
     shift: Arc<watch::Sender<Shift>>,
 }
 
-/// What the clocks are apart from those of the system, ms.
+/// Offsets from the system clocks, in milliseconds.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Shift {
     wall: i64,
@@ -33,19 +33,19 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// The clocks of the system; the one that nobody sets begins at 0.
+    /// Returns the system clocks. The monotonic clock starts at 0.
     pub fn system() -> Self {
         Self { start: system::awake_or_asleep(), shift: Arc::new(watch::Sender::default()) }
     }
 
-    /// Sets the wall clock. No time passes by the other one.
+    /// Sets the wall clock. The monotonic clock is unaffected.
     pub fn set_wall(&self, wall: UnixMillis) {
         let wall = i64::try_from(wall.0).unwrap_or(i64::MAX);
         let system = i64::try_from(unix_now()).unwrap_or(i64::MAX);
         self.shift.send_modify(|shift| shift.wall = wall.saturating_sub(system));
     }
 
-    /// Lets both clocks go on by so many milliseconds at once.
+    /// Advances both clocks by `ms` milliseconds.
     pub fn advance(&self, ms: u64) {
         self.shift.send_modify(|shift| {
             shift.wall = shift.wall.saturating_add_unsigned(ms);
@@ -53,12 +53,12 @@ impl Clock {
         });
     }
 
-    /// Both at this moment.
+    /// Reads both clocks.
     pub fn now(&self) -> Now {
         Now { wall: self.wall(), mono: self.mono() }
     }
 
-    /// What the user is shown as the time.
+    /// Returns the wall-clock time, as shown to the user.
     pub fn wall(&self) -> UnixMillis {
         UnixMillis(unix_now().saturating_add_signed(self.shift.borrow().wall))
     }
@@ -69,7 +69,7 @@ impl Clock {
         MonoMillis(elapsed.saturating_add(self.shift.borrow().mono))
     }
 
-    /// The first moment at which `mono` has come; far away for the end of time.
+    /// Returns the earliest instant at which `mono` is reached, capped at a day from now.
     pub fn instant(&self, mono: MonoMillis) -> Instant {
         const FAR: Duration = Duration::from_secs(24 * 3600);
         let mono = mono.0.saturating_sub(self.shift.borrow().mono);
@@ -81,20 +81,19 @@ impl Clock {
         system::awake_or_asleep().saturating_sub(self.start)
     }
 
-    /// Has [`Clock::moves`] tell when the system's clock is set and when the computer wakes,
-    /// for as long as this is polled. Where the system tells neither, it never ends.
+    /// While polled, notifies [`Clock::moves`] when the system clock is set or the host resumes
+    /// from suspend. Stays pending on systems that report neither.
     pub async fn watch_system(&self) {
         system::each_jump(|| self.shift.send_modify(|_| {})).await;
     }
 
-    /// Tells each time when the clocks were moved from now on: moments that were
-    /// reckoned before are others then.
+    /// Subscribes to clock jumps. Deadlines computed before a jump must be recomputed.
     pub fn moves(&self) -> watch::Receiver<Shift> {
         self.shift.subscribe()
     }
 }
 
-/// Milliseconds since 1970; 0 for a clock before that.
+/// Returns Unix time in milliseconds, or 0 if the clock is before 1970.
 pub fn unix_now() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or(Duration::ZERO);
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)

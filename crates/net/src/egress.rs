@@ -1,13 +1,13 @@
-//! The one place where connections leave this machine from.
+//! The single egress point for connections.
 //!
-//! Everything that connects asks here: with Safety off it is dialled as it is, with
-//! Safety on only what is on a trusted network is, and all else goes through Tor or
-//! nowhere (spec/tor.md, section 3). No other file of this crate resolves a name or opens
-//! a TCP connection; `cargo xtask tidy` sees to that.
+//! Every outbound connection goes through this module. With Safety off it is dialled directly. With
+//! Safety on only destinations on a trusted network are, and all others go through Tor or fail
+//! (spec/tor.md, section 3). No other file in this crate resolves a name or opens a TCP connection,
+//! which `cargo xtask tidy` enforces.
 //!
-//! Switching Safety on while the node runs takes three steps: the rules hold, so nothing
-//! new begins that they forbid; what is open and forbidden ends, without another packet;
-//! then, and not before, Safety is on.
+//! Switching Safety on at run time has three steps. First the rules apply, blocking new forbidden
+//! connections. Then existing forbidden connections are closed without sending another packet. Only
+//! then is Safety reported as on.
 
 mod direct;
 mod guarded;
@@ -38,67 +38,69 @@ use leases::{Ends, Leases};
 use status::Notes;
 use tor_use::TorShown;
 
-/// The one name that is never resolved.
+/// The only name that is never resolved.
 pub(crate) const LOCALHOST: &str = "localhost";
-/// Addresses of one name that are tried.
+/// Maximum addresses tried per name.
 const ADDRESSES_MAX: usize = 8;
 
-/// Bytes both ways.
+/// A bidirectional byte stream.
 pub(crate) trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Duplex for T {}
 
 pub(crate) type Stream = Box<dyn Duplex>;
 
-/// How far Safety is.
+/// The phase of Safety.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Safety {
     Off,
-    /// Its rules hold; what they forbid is still being closed.
+    /// The rules apply, but forbidden connections are still being closed.
     Closing,
     On,
 }
 
-/// How a destination is reached as things stand.
+/// The current route to a destination.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Route {
     Direct,
     Tor,
-    /// An onion service, while this node is not to use Tor.
+    /// Unreachable: an onion service while this node does not use Tor.
     Nowhere,
 }
 
-/// Where a link goes.
+/// The transport of a link.
 pub(crate) struct Connected {
     pub(crate) stream: socks::Stream,
-    /// Held as long as the stream is; `None` for one through Tor.
+    /// Held for the stream's lifetime; `None` for a stream through Tor.
     pub(crate) lease: Option<Lease>,
 }
 
 /// Opens every outbound connection, directly or through Tor, as Safety requires.
 pub struct Outlet {
-    /// Whether the rules of Safety hold.
+    /// True while Safety's rules apply.
     strict: watch::Sender<bool>,
     safety: watch::Sender<Safety>,
-    /// Interfaces that may be used as things stand.
+    /// The currently usable interfaces.
     usable: OnceLock<watch::Receiver<Usable>>,
     leases: Leases,
     /// The options with which the next Tor is started.
     options: watch::Sender<Options>,
-    /// Whether a relay of the user's own is an onion service.
+    /// True if one of the user's own relays is an onion service.
     onion_relay: watch::Sender<bool>,
     tor: watch::Sender<Option<Tor>>,
     tor_shown: watch::Sender<TorShown>,
     circuits: watch::Sender<u64>,
-    /// Those that this machine is on.
+    /// The networks this host is attached to.
     networks: watch::Sender<Vec<NetworkLine>>,
     notes: watch::Sender<Notes>,
 }
 
 impl Outlet {
-    /// With Safety as the settings have it: nothing is open yet, so it is on at once.
+    /// Creates the egress with the configured Safety state. Nothing is open yet, so it takes effect
+    /// immediately.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime.
     pub fn new(safety: bool, options: Options) -> Arc<Self> {
         let outlet = Arc::new(Self {
@@ -118,34 +120,34 @@ impl Outlet {
         outlet
     }
 
-    /// Whether the rules of Safety hold, now and after each change.
+    /// Subscribes to a flag that is true while Safety's rules apply.
     pub fn strict(&self) -> watch::Receiver<bool> {
         self.strict.subscribe()
     }
 
-    /// How far Safety is, now and after each change.
+    /// Subscribes to the phase of Safety.
     pub(crate) fn safety(&self) -> watch::Receiver<Safety> {
         self.safety.subscribe()
     }
 
-    /// The interfaces that may be used, from now on.
+    /// Sets the source of the usable interfaces.
     pub fn follow(&self, usable: watch::Receiver<Usable>) {
         self.usable.get_or_init(|| usable);
     }
 
-    /// The interfaces that may be used; `None` before they are known.
+    /// Subscribes to the usable interfaces. `None` until they are known.
     pub fn usable(&self) -> Option<watch::Receiver<Usable>> {
         self.usable.get().cloned()
     }
 
-    /// The addresses that a host written as an IP address means on the networks that may be
-    /// used; `None` for a name.
+    /// Returns the addresses that an IP literal denotes on the usable networks, or `None` for a
+    /// host name.
     pub fn meant_by(&self, host: &str, port: u16) -> Option<Vec<SocketAddr>> {
         let usable = self.usable.get().map(|usable| usable.borrow().clone());
         interfaces::meant_by(host, port, &usable.unwrap_or_default())
     }
 
-    /// Whether an address is on one of the networks that this machine is in.
+    /// Returns true if the address is loopback or on one of this host's usable networks.
     pub fn is_near(&self, address: &SocketAddr) -> bool {
         address.ip().to_canonical().is_loopback() || self.is_usable(address)
     }
@@ -154,16 +156,16 @@ impl Outlet {
         self.usable.get().is_some()
     }
 
-    /// Whether a node at this address is reached through Tor.
+    /// Returns true if a node at this address is reached through Tor.
     pub fn is_far(&self, address: &SocketAddr) -> bool {
         self.is_strict() && !self.is_near(address)
     }
 
-    /// Switches Safety off, or on: then it returns when everything is closed that may not be
-    /// open, and Safety is shown as on from that moment.
+    /// Switches Safety. Switching on returns once all forbidden connections are closed, and Safety
+    /// is reported as on from then.
     pub(crate) async fn switch(self: &Arc<Self>, on: bool) {
         if !on {
-            // Not shown as on for a moment longer than its rules hold.
+            // Report it as off before lifting the rules.
             self.safety.send_replace(Safety::Off);
             self.strict.send_replace(false);
             self.look_after_tor();
@@ -191,14 +193,14 @@ impl Outlet {
         });
     }
 
-    /// Returns when what may be used is what Safety lets be used, and nobody is looked for
-    /// elsewhere; or when Safety is off again.
+    /// Waits until the usable interfaces follow Safety's rules and discovery has stopped on all
+    /// others, or until Safety is switched off again.
     async fn wait_for_strict_interfaces(&self) {
         let Some(mut usable) = self.usable() else { return };
         let mut strict = self.strict();
         let silent = async {
             let now = usable.wait_for(Usable::is_strict).await.map(|now| now.clone());
-            // Without discovery nobody is looked for.
+            // If discovery has stopped, there is nothing to wait for.
             if let Ok(now) = now {
                 now.others_gone().await;
             }
@@ -217,7 +219,7 @@ impl Outlet {
         self.usable.get().is_some_and(|usable| usable.borrow().is_local(address))
     }
 
-    /// Whether the rules let a direct connection be.
+    /// Returns true if the rules allow a direct connection.
     // req: TOR-01
     fn allows(&self, ends: &Ends) -> bool {
         if !self.is_strict() {
@@ -236,7 +238,7 @@ impl Outlet {
         }
     }
 
-    /// How a relay is reached.
+    /// Returns the route to a relay.
     pub(crate) fn route(&self, authority: &Authority) -> Route {
         if let RelayHost::Onion(_) = authority.host() {
             let uses_tor = self.is_strict() || *self.onion_relay.borrow();
@@ -245,18 +247,19 @@ impl Outlet {
         if !self.is_strict() || self.is_local(authority) { Route::Direct } else { Route::Tor }
     }
 
-    /// Whether a host is on a network of this machine's, without anybody being asked.
+    /// Returns true if the host is known to be local without resolving its name.
     fn is_local(&self, authority: &Authority) -> bool {
         let RelayHost::Name(name) = authority.host() else { return false };
         let is_near = |ip| self.is_near(&SocketAddr::new(ip, authority.port()));
         name == LOCALHOST || name.parse().is_ok_and(is_near)
     }
 
-    /// Connects with a relay, directly or through Tor. The stream ends by itself when the
-    /// rules do not let it be any more.
+    /// Connects to a relay, directly or through Tor. The stream closes itself when the rules no
+    /// longer allow it.
     ///
     /// # Errors
-    /// `Unsupported` where nothing may be dialled.
+    ///
+    /// `Unsupported` if no route is allowed.
     // req: TOR-04
     pub(crate) async fn connect(
         self: &Arc<Self>,
@@ -299,10 +302,11 @@ impl Outlet {
         }
     }
 
-    /// Connects with a node at an address: through Tor where it is far and Safety is on.
+    /// Connects to a node's address, through Tor if it is remote and Safety is on.
     ///
     /// # Errors
-    /// Of the connection.
+    ///
+    /// Any connection error.
     pub(crate) async fn connect_link(
         self: &Arc<Self>,
         address: SocketAddr,
@@ -331,10 +335,11 @@ impl Outlet {
         })
     }
 
-    /// Connects with a contact's onion service.
+    /// Connects to a contact's onion service.
     ///
     /// # Errors
-    /// Of Tor.
+    ///
+    /// Any error from Tor.
     pub(crate) async fn connect_onion(
         &self,
         public: &[u8; 32],
@@ -346,7 +351,7 @@ impl Outlet {
         tor.connect_as(&to, &Credentials::draw(), client_secret).await
     }
 
-    /// A place for a connection that came in; `None` where the rules do not let it be.
+    /// Returns a lease for an inbound connection, or `None` if the rules forbid it.
     pub(crate) fn admit(self: &Arc<Self>, stream: &TcpStream, remote: SocketAddr) -> Option<Lease> {
         let local = stream.local_addr().ok()?.ip().to_canonical();
         let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
@@ -354,14 +359,15 @@ impl Outlet {
         self.lease(Ends::Addresses { local: Some(local), remote })
     }
 
-    /// A place for a socket that listens on every interface there is.
+    /// Returns a lease for a wildcard listener.
     pub(crate) fn listen(self: &Arc<Self>) -> Option<Lease> {
         self.lease(Ends::Listener)
     }
 
     fn lease(self: &Arc<Self>, ends: Ends) -> Option<Lease> {
         let lease = Lease::new(Arc::clone(self), ends);
-        // After it is entered: whoever switches over sees it, or it sees that.
+        // Check after registering, so that either a concurrent switch sees the lease or the lease
+        // sees the switch.
         self.allows(lease.ends()).then_some(lease)
     }
 
@@ -382,7 +388,7 @@ impl Outlet {
             connected = socket.connect(address) => connected?,
             () = lease.revoked() => return Err(forbidden()),
         };
-        // An answer is one small write; waiting for more helps nobody.
+        // Disable Nagle's algorithm, since a response is one small write.
         stream.set_nodelay(true)?;
         let local = stream.local_addr()?.ip().to_canonical();
         lease.is_from(local);
@@ -405,11 +411,12 @@ impl Outlet {
         self.look_up(name.clone(), port).await
     }
 
-    /// Asks the system's resolver for a name.
+    /// Resolves a name with the system resolver.
     ///
     /// # Errors
-    /// `Unsupported` for an onion name, and while Safety is on: the question itself tells who
-    /// is to be talked with.
+    ///
+    /// `Unsupported` for an onion name, and while Safety is on, because the query would reveal the
+    /// destination.
     pub async fn look_up(self: &Arc<Self>, name: String, port: u16) -> io::Result<Vec<SocketAddr>> {
         // req: TOR-06
         if name.ends_with(".onion") {
@@ -417,7 +424,8 @@ impl Outlet {
         }
         // req: TOR-02
         let lease = self.lease(Ends::Resolver).ok_or(io::ErrorKind::Unsupported)?;
-        // It cannot be stopped, and goes on asking: Safety is on when it has ended.
+        // The lookup cannot be cancelled and keeps sending queries, so Safety is not on until it
+        // ends.
         let asking = tokio::task::spawn_blocking(move || {
             let found = std::net::ToSocketAddrs::to_socket_addrs(&(name.as_str(), port));
             drop(lease);
@@ -427,7 +435,7 @@ impl Outlet {
                 addresses
             })
         });
-        // What the resolver's errors mean differs from system to system.
+        // Resolver errors are not portable.
         asking.await.map_err(io::Error::other)?.map_err(|_| io::ErrorKind::NotFound.into())
     }
 
@@ -436,7 +444,7 @@ impl Outlet {
     }
 }
 
-/// As a direct connection would have said it.
+/// Maps a Tor error to the error kind that a direct connection would give.
 const fn kind_of(error: &ConnectError) -> io::ErrorKind {
     match error {
         ConnectError::NoTor => io::ErrorKind::Unsupported,

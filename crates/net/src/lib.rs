@@ -25,7 +25,7 @@ pub mod relays;
 pub mod safety;
 pub mod tor_settings;
 
-/// How far a node is with ending.
+/// A node's shutdown phase.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
     /// The node is running.

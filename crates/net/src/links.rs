@@ -1,11 +1,10 @@
-//! TCP connections and the link machines on them.
+//! TCP connections and their link state machines.
 //!
-//! Each connection is one task that owns one [`tortalk_link::Link`]. Towards the
-//! engine it is bounded in entries and in bytes: when the engine is slow the
-//! task stops reading, and the peer's TCP waits. From the engine it takes orders
-//! at any time, so the engine never waits for a peer.
+//! Each connection is a task that owns one [`tortalk_link::Link`]. Its queue to the engine is
+//! bounded in entries and bytes: when the engine is slow, the task stops reading and TCP applies
+//! backpressure to the peer. Its command queue is unbounded, so the engine never waits for a peer.
 //!
-//! Whatever is said here about a peer in a log is the number of its link.
+//! Logs identify a peer only by its link id.
 
 mod connection;
 mod guard;
@@ -33,36 +32,36 @@ use crate::event::EventSender;
 use crate::net_stats::Observed;
 use guard::Guard;
 
-/// A connection comes about within this time, or not at all.
+/// The timeout for a direct connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The same through Tor (TOR-21).
+/// The timeout for a connection through Tor (TOR-21).
 const CONNECT_THROUGH_TOR_TIMEOUT: Duration = Duration::from_secs(125);
-/// Bytes from all links together that the engine has not dealt with.
+/// Maximum bytes from all links that the engine has not yet processed.
 pub(crate) const WAITING_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// What all connections of one node share.
+/// State shared by all connections of a node.
 pub struct Links {
     me: Mutex<LinkSelf>,
-    /// Who may recognise us, and whom we recognise.
+    /// The peers that may recognise us and that we recognise.
     acquaintances: Mutex<Arc<Acquaintances>>,
-    /// Whether connections are taken: not before contacts can recognise us.
+    /// True once connections are accepted, which waits until contacts can recognise us.
     answers: watch::Sender<bool>,
     clock: Clock,
     to_engine: EventSender,
-    /// Room for bytes that wait for the engine.
+    /// Permits for bytes queued for the engine.
     room: Arc<Semaphore>,
     next: AtomicU64,
     phase: watch::Receiver<Phase>,
     outlet: Arc<Outlet>,
     guard: Guard,
-    /// A peer that takes nothing for so long is gone.
+    /// A peer that reads nothing for this long is considered dead.
     stall_max: Duration,
     observed: Observed,
-    /// Held by every connection; all are gone when the last clone is.
+    /// Cloned by every connection. The channel closes when all have ended.
     alive: Mutex<Option<mpsc::Sender<()>>>,
 }
 
-/// What the engine tells a connection.
+/// A command from the engine to a connection.
 #[derive(Debug)]
 pub enum LinkOrder {
     /// Accept the authenticated peer.
@@ -75,10 +74,10 @@ pub enum LinkOrder {
     Drop,
 }
 
-/// The engine's end of a connection. Dropping it closes the link.
+/// The engine's command channel to a connection. Dropping it closes the link.
 pub type Orders = mpsc::UnboundedSender<LinkOrder>;
 
-/// Why a dial did not end in a link.
+/// The reason a dial produced no link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DialError {
@@ -116,7 +115,7 @@ pub enum DialError {
 }
 
 impl Links {
-    /// Returns the links and what says that the last of them is gone.
+    /// Returns the shared state and a receiver that closes when the last connection has ended.
     pub fn new(
         me: LinkSelf,
         clock: Clock,
@@ -143,12 +142,12 @@ impl Links {
         (Arc::new(links), gone)
     }
 
-    /// Who we are on a link that begins now.
+    /// Returns our credentials for a new link.
     fn me(&self) -> LinkSelf {
         self.me.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// What this node is called on links that begin from now on.
+    /// Sets the instance id for new links.
     pub fn rename(&self, instance_id: InstanceId) {
         self.me.lock().unwrap_or_else(PoisonError::into_inner).instance_id = instance_id;
     }
@@ -157,31 +156,30 @@ impl Links {
         Arc::clone(&self.acquaintances.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Who may recognise us on links that begin from now on, and whom we recognise.
+    /// Sets the peers that may recognise us, and that we recognise, on new links.
     pub fn get_acquainted(&self, acquaintances: Arc<Acquaintances>) {
         *self.acquaintances.lock().unwrap_or_else(PoisonError::into_inner) = acquaintances;
     }
 
-    /// Takes connections from now on.
+    /// Starts accepting connections.
     pub fn begin_to_answer(&self) {
         self.answers.send_replace(true);
     }
 
-    /// Returns when connections are taken.
+    /// Waits until connections are accepted.
     async fn answering(&self) {
         let mut answers = self.answers.subscribe();
         let _begun = answers.wait_for(|&answers| answers).await.expect("we have the sender");
     }
 
-    /// Connects to an address that the user has given, and authenticates.
+    /// Connects to a user-supplied address and authenticates.
     ///
-    /// Returns when the link is up or will never be. Dropping the future does
-    /// not end the attempt.
+    /// Returns when the link is up or has failed. Dropping the future does not cancel the attempt.
     pub async fn dial(self: &Arc<Self>, address: SocketAddr) -> Result<PeerAuth, DialError> {
         self.dial_for(address, Audience::Anyone).await
     }
 
-    /// The same where only some may learn that it is us.
+    /// Dials, revealing our identity only to `audience`.
     pub async fn dial_for(
         self: &Arc<Self>,
         address: SocketAddr,
@@ -226,12 +224,12 @@ impl Links {
         answered.await.unwrap_or(Err(DialError::Stopping))
     }
 
-    /// What was noticed of the network.
+    /// Returns the network statistics.
     pub const fn observed(&self) -> &Observed {
         &self.observed
     }
 
-    /// Where connections leave from.
+    /// Returns the egress point for connections.
     pub const fn outlet(&self) -> &Arc<Outlet> {
         &self.outlet
     }
@@ -240,8 +238,8 @@ impl Links {
         &self.clock
     }
 
-    /// Ready when an address of ours has gone. It never is for one that no interface has
-    /// which is followed.
+    /// Waits until a local address disappears. Stays pending if no monitored interface has the
+    /// address.
     async fn gone(&self, ip: IpAddr) {
         if let Some(mut interfaces) = self.outlet.usable() {
             let is_there = |all: &Usable| all.iter().any(|interface| interface.ip == ip);
@@ -253,14 +251,14 @@ impl Links {
         std::future::pending().await
     }
 
-    /// Waits until the node begins to end.
+    /// Waits until shutdown begins.
     pub async fn stopping(&self) {
         let mut phase = self.phase.clone();
-        // The sender is gone only when the node is.
+        // The sender is dropped only with the node.
         let _over = phase.wait_for(|&phase| phase >= Phase::Stopping).await;
     }
 
-    /// No connection begins from here on.
+    /// Prevents new connections.
     pub fn close(&self) {
         self.alive.lock().unwrap_or_else(PoisonError::into_inner).take();
     }

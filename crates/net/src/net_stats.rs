@@ -1,8 +1,7 @@
-//! What a node has noticed of its network, for whoever looks for faults
-//! (`diagnose` on the control socket).
+//! Network statistics for diagnostics (`diagnose` on the control socket).
 //!
-//! Nothing here decides anything. Everything is bounded, and what is forgotten
-//! for want of room is said to be incomplete: absence is no evidence then.
+//! They influence no decision. All tables are bounded, and eviction for lack of room is flagged,
+//! because a missing entry then proves nothing.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -16,17 +15,16 @@ use tortalk_model::InstanceId;
 
 use crate::links::DialError;
 
-/// Instances whose beacons are remembered.
+/// Maximum instances tracked by their beacons.
 const NEIGHBOURS_MAX: usize = 64;
-/// Addresses of one instance that are.
+/// Maximum addresses tracked per instance.
 const ADDRESSES_MAX: usize = 4;
-/// Addresses whose last dial is remembered.
+/// Maximum addresses whose last dial is tracked.
 const DIALS_MAX: usize = 128;
-/// What is older is forgotten before anything else. Beacons come every 36 s at
-/// the latest.
+/// Older entries are stale and are evicted first. Beacons arrive at least every 36 s.
 const FRESH: Duration = Duration::from_secs(120);
 
-/// What one node has noticed since it was started.
+/// A node's network statistics since startup.
 #[derive(Debug, Default)]
 pub struct Observed {
     beacons: OnceLock<BeaconSender>,
@@ -36,35 +34,35 @@ pub struct Observed {
 #[derive(Debug, Default)]
 struct Noted {
     neighbours: BTreeMap<InstanceId, Neighbour>,
-    /// Somebody who was heard of late was forgotten.
+    /// True if a recently seen neighbour was evicted.
     crowded: bool,
     dials: BTreeMap<SocketAddr, Dialled>,
     accepted: u64,
 }
 
-/// Somebody whose beacons were heard.
+/// A node whose beacons were received.
 #[derive(Debug, Clone)]
 pub struct Neighbour {
     /// The instance id in its beacons.
     pub instance_id: InstanceId,
-    /// Where from, the latest last.
+    /// Source addresses, most recent last.
     pub addresses: Vec<SocketAddr>,
     /// The time of its last beacon.
     pub heard: Instant,
 }
 
-/// What came of the last dial to an address.
+/// The result of the last dial to an address.
 #[derive(Debug, Clone, Copy)]
 pub struct Dialled {
     /// The result of the dial.
     pub outcome: DialOutcome,
     /// The time at which the dial ended.
     pub at: Instant,
-    /// Dials without a link in a row.
+    /// Consecutive dials that did not produce a link.
     pub failed: u32,
 }
 
-/// All of it, as it was at one moment.
+/// A snapshot of the statistics.
 #[derive(Debug)]
 pub struct Seen {
     /// The beacon counters of each socket.
@@ -80,12 +78,12 @@ pub struct Seen {
 }
 
 impl Observed {
-    /// Who sends and hears this node's beacons.
+    /// Registers the source of the beacon counters.
     pub fn follow(&self, beacons: BeaconSender) {
         self.beacons.get_or_init(|| beacons);
     }
 
-    /// A beacon was heard.
+    /// Records a received beacon.
     pub fn heard(&self, address: SocketAddr, instance_id: InstanceId) {
         let mut noted = self.lock();
         let now = Instant::now();
@@ -110,7 +108,7 @@ impl Observed {
         neighbour.addresses.push(address);
     }
 
-    /// A dial has ended.
+    /// Records the result of a dial.
     pub(crate) fn dialled<T>(&self, address: SocketAddr, result: &Result<T, DialError>) {
         let outcome = match result {
             Ok(_) => DialOutcome::Linked,
@@ -133,12 +131,12 @@ impl Observed {
         *dialled = Dialled { outcome, at: now, failed };
     }
 
-    /// Somebody else has connected with us.
+    /// Records a connection from another host.
     pub fn accepted(&self) {
         self.lock().accepted += 1;
     }
 
-    /// All of it as it is now.
+    /// Returns a snapshot.
     pub fn seen(&self) -> Seen {
         let beacons = self.beacons.get().map(BeaconSender::counts).unwrap_or_default();
         let noted = self.lock();
@@ -194,7 +192,7 @@ mod tests {
         let seen = observed.seen();
         assert_eq!((seen.neighbours.len(), seen.dials.len()), (NEIGHBOURS_MAX, DIALS_MAX));
         assert!(seen.neighbours.iter().all(|known| known.addresses.len() <= ADDRESSES_MAX));
-        // The latest are the ones that stay.
+        // The most recent entries are kept.
         assert!(seen.dials.contains_key(&address(u8::MAX)));
     }
 

@@ -1,13 +1,13 @@
-//! Our own onion service, and what the machine has to know of Tor for those of contacts
-//! (spec/tor.md, section 7).
+//! Manages our onion service, and gives the state machine the Tor state it needs to dial those of
+//! contacts (spec/tor.md, section 7).
 //!
 //! ```text
-//! machine ── Access ──► here ── Service ──► Tor
-//! machine ◄─ Tor, OnionUp ── here ◄── state ──┘
+//! state machine ── Access ──► here ── Service ──► Tor
+//! state machine ◄─ Tor, OnionUp ── here ◄── state ──┘
 //! ```
 //!
-//! The keys are the profile's, which the engine holds: it is asked for them when there is a
-//! Tor that links can use.
+//! The engine holds the profile's keys. They are requested once a Tor usable for links is
+//! available.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -31,16 +31,16 @@ use crate::links::Links;
 use crate::links::listener::DEFAULT_PORT;
 use crate::links::onion::{Door, Onion};
 
-/// How often our own service is looked for.
+/// The interval between reachability checks of our service.
 const LOOK_EVERY: Duration = Duration::from_secs(15 * 60);
-/// The same while it is not found.
+/// The interval while the service is unreachable.
 const LOOK_AGAIN: Duration = Duration::from_secs(60);
-/// After so many looks in vain it is added again.
+/// The service is republished after this many failed checks.
 const LOOKS_IN_VAIN: u32 = 3;
-/// What is lacking, the keys or the door, is tried again after this.
+/// The retry delay if the keys or the listener are missing.
 const AGAIN: Duration = Duration::from_secs(60);
 
-/// What the engine has to say.
+/// Onion service configuration published by the engine.
 pub struct Onions {
     keys: watch::Sender<Option<OnionKeys>>,
     access: watch::Sender<Access>,
@@ -53,23 +53,23 @@ impl Default for Onions {
 }
 
 impl Onions {
-    /// Who may open our service from now on.
+    /// Sets the clients that are authorised for our service.
     pub fn let_in(&self, access: Access) {
         self.access.send_replace(access);
     }
 
-    /// The profile's keys.
+    /// Supplies the profile's keys.
     pub fn have_keys(&self, keys: OnionKeys) {
         self.keys.send_replace(Some(keys));
     }
 
-    /// The keys, if they were needed before.
+    /// Returns the keys, if they have been supplied.
     pub fn keys(&self) -> Option<OnionKeys> {
         self.keys.borrow().clone()
     }
 }
 
-/// Follows Tor.
+/// The task that keeps the onion service in sync with Tor.
 pub struct Follower {
     /// The keys and access list from the engine.
     pub onions: Arc<Onions>,
@@ -77,14 +77,14 @@ pub struct Follower {
     pub links: Arc<Links>,
     /// The channel for events.
     pub to_engine: EventSender,
-    /// Of a Tor that this node has started.
+    /// The private Tor's directory.
     pub folder: PathBuf,
-    /// Where another Tor hands over, if the user says so.
+    /// The configured address to which an external Tor forwards connections.
     pub listen: Option<SocketAddr>,
 }
 
 impl Follower {
-    /// Runs until the node begins to end.
+    /// Runs until shutdown begins.
     pub async fn run(self) {
         let mut tor = self.links.outlet().tor();
         loop {
@@ -104,7 +104,7 @@ impl Follower {
         }
     }
 
-    /// Offers our service to Tor as it is wanted, and says how it stands.
+    /// Publishes our service as required and reports its state to the engine.
     async fn serve(&self, tor: &Tor) {
         let (mut states, mut services) = (tor.state(), tor.service());
         let (mut given, mut accesses) =
@@ -127,7 +127,7 @@ impl Follower {
             if let Some(which) = which
                 && door.as_ref().is_none_or(|(of, _)| *of != which)
             {
-                // Both may be at one place.
+                // Close the old listener first, since both may use the same address.
                 drop(door.take());
                 door = self.open_door(&which).await.map(|door| (which, door));
             }
@@ -178,8 +178,8 @@ impl Follower {
             .ok()
     }
 
-    /// Connects with our own service again and again: what Tor says of it is not what others
-    /// find. After each upheaval it is looked for at once.
+    /// Periodically connects to our own service, because Tor's reported status does not prove
+    /// reachability. Also checks immediately after each disruption.
     // req: TOR-52
     async fn look_for_ourselves(&self, tor: &Tor) {
         let mut service = tor.service();
@@ -207,12 +207,12 @@ impl Follower {
     }
 
     async fn tell(&self, input: Input) {
-        // An engine that is gone needs no word of it.
+        // The engine may have stopped.
         let _ended = self.to_engine.send(NetEvent::Mesh(input)).await;
     }
 }
 
-/// What may have broken all of Tor's circuits without a word: a sleep, or other networks.
+/// Events that may silently break all Tor circuits: suspend and network changes.
 struct Upheavals {
     moves: watch::Receiver<Shift>,
     networks: watch::Receiver<Vec<NetworkLine>>,
@@ -223,7 +223,7 @@ impl Upheavals {
         Self { moves: links.clock().moves(), networks: links.outlet().networks() }
     }
 
-    /// Returns after the next one.
+    /// Waits for the next disruption.
     async fn next(&mut self) {
         tokio::select! {
             Ok(()) = self.moves.changed() => {}
@@ -233,7 +233,8 @@ impl Upheavals {
     }
 }
 
-/// The Tor in use, if it takes client keys: without them no service opens.
+/// Returns the Tor in use if it accepts client authorisation keys, without which no service can be
+/// reached.
 fn takes_keys(state: &State) -> Option<Which> {
     match state {
         State::Working { which: Which::Running { control: false, .. } } => None,
@@ -242,7 +243,7 @@ fn takes_keys(state: &State) -> Option<Which> {
     }
 }
 
-/// Our service, for those who may open it and for ourselves.
+/// Builds our service, authorised for the allowed contacts and for ourselves.
 fn service_for(keys: &OnionKeys, door: &Door, access: Access) -> Option<Service> {
     let Access::Contacts(contacts) = access else { return None };
     let own = x25519_public(&keys.client);

@@ -72,43 +72,43 @@ pub(crate) use tls::Tls;
 pub use tls_policy::is_loopback;
 pub(crate) use tls_policy::{Told, Ways};
 
-/// Orders that wait for one relay; a window of deposits is 256.
+/// Capacity of one relay's command queue. A deposit window is 256.
 const ORDERS_WAITING_MAX: usize = 2_048;
 
-/// How long things may take. Tests have shorter ones.
+/// Timeouts and intervals. Tests use shorter ones.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Times {
-    /// A connection comes about, TLS and all, within this time.
+    /// The connect timeout, including TLS.
     pub(crate) connect: Duration,
-    /// The relay proves its key within this time.
+    /// The timeout for the relay to prove its key.
     pub(crate) proof: Duration,
-    /// A call, or a step of a stream that answers one of ours, is over by then.
+    /// The timeout for a call, or for a stream's response to one of our messages.
     pub(crate) call: Duration,
-    /// A silent connection is asked for a sign of life each time this is over.
+    /// The keepalive interval on a silent connection.
     pub(crate) ping_every: Duration,
-    /// No sign of life for so long: the connection is dead.
+    /// The keepalive timeout, after which the connection is dead.
     pub(crate) ping: Duration,
-    /// The first wait before connecting again; each further one is twice as long.
+    /// The initial reconnect backoff. It doubles on each attempt.
     pub(crate) wait_min: Duration,
-    /// The longest wait before connecting again.
+    /// The maximum reconnect backoff.
     pub(crate) wait_max: Duration,
-    /// What was up for so long was lost by chance: the first wait comes again.
+    /// A connection that was up this long resets the backoff.
     pub(crate) steady: Duration,
-    /// When a connection is ended by us, what was sent gets this long to arrive.
+    /// The time allowed for sent data to arrive when we close a connection.
     pub(crate) goodbye: Duration,
-    /// Through Tor: an envelope that has no answer for so long goes other ways.
+    /// Through Tor: an envelope unanswered for this long is sent by other routes.
     pub(crate) answer: Duration,
-    /// Through Tor: a connection with a relay of somebody else's that does nothing for so
-    /// long ends.
+    /// Through Tor: the idle timeout for a connection to another user's relay.
     pub(crate) idle: Duration,
-    /// Through Tor: the greatest age of a stream key's password.
+    /// Through Tor: the maximum age of a stream key's password.
     pub(crate) password: Duration,
-    /// Through Tor: when the user wants other circuits, all have them after so long.
+    /// Through Tor: the time within which all connections move to new circuits after the user's
+    /// request.
     pub(crate) renewal: Duration,
 }
 
 impl Times {
-    /// As nodes have them.
+    /// The values for direct connections.
     pub(crate) const USUAL: Self = Self {
         connect: Duration::from_secs(10),
         proof: Duration::from_secs(10),
@@ -125,7 +125,7 @@ impl Times {
         renewal: Duration::from_secs(30),
     };
 
-    /// As they have them through Tor, which gives up after 120 s (TOR-21).
+    /// The values through Tor, which gives up after 120 s (TOR-21).
     pub(crate) const THROUGH_TOR: Self = Self {
         connect: Duration::from_secs(125),
         proof: Duration::from_secs(60),
@@ -137,20 +137,20 @@ impl Times {
     };
 }
 
-/// What all relays of one node share.
+/// State shared by all relay connections of a node.
 pub(crate) struct Common {
-    /// Why those are not reached that are not.
+    /// The failure reasons of unreachable relays.
     pub(crate) unreached: Reasons,
     pub(crate) dialler: Box<dyn Dialler>,
     pub(crate) ways: Ways,
     pub(crate) tls: Tls,
     pub(crate) times: Times,
     pub(crate) tor_times: Times,
-    /// Of all relays together.
+    /// Connection slots shared by all relays.
     pub(crate) places: Places,
-    /// Told when this machine has a network again.
+    /// Notified when this host regains a network.
     pub(crate) network_returns: Notify,
-    /// Where onion services of the user's relays are kept.
+    /// The file in which the onion addresses of the user's relays are saved.
     pub(crate) settings_file: PathBuf,
 }
 
@@ -159,7 +159,7 @@ impl Common {
         if through_tor { &self.tor_times } else { &self.times }
     }
 
-    /// Ends when what kept everything through Tor waiting may be over.
+    /// Waits until the network or Tor recovers, which may unblock connections through Tor.
     async fn way_out_returns(&self) {
         tokio::select! {
             () = self.network_returns.notified() => {}
@@ -168,41 +168,41 @@ impl Common {
     }
 }
 
-/// What came from a relay, and from which connection of which task.
+/// An input from a relay, tagged with its task and connection.
 pub struct RelayReport {
     relay: RelayKey,
     life: u64,
     connection: u64,
     input: RelayInput,
-    /// Room for its bytes, given back when the engine has taken them.
+    /// Permits for its bytes, released when the engine has consumed it.
     _room: Option<OwnedSemaphorePermit>,
 }
 
 impl RelayReport {
-    /// Bytes that the engine gets with it.
+    /// Returns the report's payload size.
     pub fn weight(&self) -> usize {
         weight(&self.input)
     }
 }
 
-/// How it stands with a relay.
+/// The connection state of a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Condition {
-    /// The first connection is on its way.
+    /// The first connection attempt is in progress.
     Connecting,
     /// It has proved its key.
     Up,
-    /// It is not to be had at the moment.
+    /// It is currently unavailable.
     Down(RelayDown),
 }
 
-/// All relays that the machine wants, as the engine sees them.
+/// The engine's handle to all relays that the state machine has requested.
 pub struct Relays {
     common: Arc<Common>,
     to_engine: EventSender,
     runtime: tokio::runtime::Handle,
     room: Arc<Semaphore>,
-    /// Held by every task; all are gone when the last clone is.
+    /// Cloned by every task. The channel closes when all have ended.
     alive: mpsc::Sender<()>,
     last_life: u64,
     wanted: BTreeMap<RelayKey, Wanted>,
@@ -213,10 +213,10 @@ struct Wanted {
     address: RelayAddress,
     life: u64,
     orders: mpsc::Sender<Order>,
-    /// Told to give up the connection and make another.
+    /// Notified to force a reconnect.
     again: Arc<Notify>,
     condition: Condition,
-    /// The connection that the machine knows of.
+    /// The id of the connection known to the state machine.
     up: Option<u64>,
 }
 
@@ -250,8 +250,8 @@ impl Relays {
         Self::new(Arc::new(common), to_engine, runtime)
     }
 
-    /// Returns the relays, none so far, and what says that the last task is gone
-    /// once the relays are.
+    /// Returns an empty set of relays, and a receiver that closes once the set is dropped and its
+    /// last task has ended.
     pub(crate) fn new(
         common: Arc<Common>,
         to_engine: EventSender,
@@ -263,12 +263,12 @@ impl Relays {
         (Self { common, to_engine, runtime, room, alive, last_life: 0, wanted, pinning }, gone)
     }
 
-    /// This machine has a network again: what waits for long is tried at once.
+    /// Skips long backoffs, because the host has regained a network.
     pub fn try_now(&self) {
         self.common.network_returns.notify_waiters();
     }
 
-    /// Does what the machine asks for. Never waits.
+    /// Executes an action of the state machine. Never blocks.
     pub fn apply(&mut self, action: RelayAction) {
         let relay = match action {
             RelayAction::Connect { address, own } => return self.connect(address, own),
@@ -295,12 +295,12 @@ impl Relays {
         }
     }
 
-    /// Lets go of all of them, for a machine that will know of none.
+    /// Disconnects all relays before the state machine is rebuilt.
     pub fn disconnect_all(&mut self) {
         self.wanted.clear();
     }
 
-    /// What the machine is to be told; `None` for what is late.
+    /// Converts a report to a state machine input. Returns `None` if it is stale.
     pub fn take(&mut self, report: RelayReport) -> Option<RelayInput> {
         let RelayReport { relay, life, connection, input, _room } = report;
         let wanted = self.wanted.get_mut(&relay).filter(|wanted| wanted.life == life)?;
@@ -317,13 +317,13 @@ impl Relays {
         Some(input)
     }
 
-    /// How it stands with a relay that is wanted.
+    /// Returns the connection state of a requested relay.
     pub fn condition(&self, relay: &RelayKey) -> Option<Condition> {
         self.wanted.get(relay).map(|wanted| wanted.condition)
     }
 
-    /// Why a relay was not reached or not used at the last try, where that is known. `time` is
-    /// the one by the clocks of others, where there are any.
+    /// Returns the reason the last attempt to use a relay failed, if known. `time` is the current
+    /// time according to peers, if any are connected.
     pub fn reason(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
         self.common.unreached.of(authority, time)
     }
@@ -362,7 +362,7 @@ impl Relays {
     }
 }
 
-/// The way from a relay to the engine.
+/// Sends a relay's reports to the engine.
 #[derive(Clone)]
 struct Reporter {
     relay: RelayKey,
@@ -370,11 +370,11 @@ struct Reporter {
     connection: u64,
     to_engine: EventSender,
     room: Arc<Semaphore>,
-    /// Told what is answered, where more than one connection may be asked the same.
+    /// Tracks responses when a request may be sent on more than one connection.
     asked: Option<Asked>,
 }
 
-/// The engine is gone; nothing matters any more.
+/// The engine has stopped.
 struct EngineGone;
 
 impl Reporter {
@@ -382,14 +382,14 @@ impl Reporter {
         Self { asked: Some(asked), ..self }
     }
 
-    /// The relay was asked to forget these.
+    /// Records that the relay was asked to purge these.
     fn purged(&self, keys: &[(MailboxKey, PurgeKey)]) {
         if let Some(asked) = &self.asked {
             asked.purged(keys);
         }
     }
 
-    /// Hands something over, when the engine has room for it.
+    /// Sends an input to the engine, waiting for queue capacity.
     async fn tell(&self, input: RelayInput) -> Result<(), EngineGone> {
         let answer = self.asked.as_ref().map(|asked| (asked, asked.answer(&input)));
         let weight = u32::try_from(weight(&input)).unwrap_or(u32::MAX);
@@ -403,7 +403,7 @@ impl Reporter {
         let Self { relay, life, connection, .. } = *self;
         let report = RelayReport { relay, life, connection, input, _room: room };
         self.to_engine.send(NetEvent::Relay(report)).await.map_err(|_| EngineGone)?;
-        // Not before: whoever is stopped while the engine has no room has told nothing.
+        // Mark it only after sending, because a task cancelled while waiting has reported nothing.
         if let Some((asked, answer)) = answer {
             asked.answered(&answer);
         }
@@ -411,7 +411,7 @@ impl Reporter {
     }
 }
 
-/// Bytes of what is not of a small fixed size.
+/// Returns the size of an input's variable-length payload.
 fn weight(input: &RelayInput) -> usize {
     match input {
         RelayInput::Pulled { envelope, .. } => envelope.len(),

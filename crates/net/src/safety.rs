@@ -1,12 +1,12 @@
-//! The seam between who switches Safety and who brings it about.
+//! The interface between the engine, which switches Safety, and the egress, which enforces it.
 //!
 //! ```text
-//! user ─► engine ── Wanted ──► whoever opens connections
-//! user ◄─ engine ◄── Shown ───┘
+//! user ─► engine ── desired state ──► egress
+//! user ◄─ engine ◄── actual state ────┘
 //! ```
 //!
-//! The engine writes into the settings what the user wants, then says it in [`Wanted`].
-//! How it stands is said in [`Shown`] alone: what is wanted is not yet so.
+//! The engine writes the user's choice to the settings, then publishes it in [`Wanted`]. Only
+//! [`Shown`] reports the actual state, which may lag behind.
 
 use std::collections::BTreeMap;
 
@@ -17,34 +17,34 @@ use tortalk_settings::Settings;
 use tortalk_tor::service::ServiceState;
 use tortalk_tor::state::State;
 
-/// What the user wants.
+/// The desired state of Safety.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Wanted {
-    /// Whether Safety is to be on.
+    /// True if Safety should be on.
     pub on: bool,
-    /// One more each time that every connection through Tor is to begin anew (TOR-58).
+    /// Incremented whenever all Tor connections must restart (TOR-58).
     pub circuits: u64,
 }
 
-/// How it stands.
+/// The actual state of Safety.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Shown {
-    /// Every connection is closed that TOR-01 forbids, and none can begin.
+    /// True if all connections that TOR-01 forbids are closed and none can be opened.
     pub on: bool,
     /// The state of Tor.
     pub tor: State,
     /// The state of this node's onion service.
     pub onion_service: ServiceState,
-    /// The networks that this machine is on.
+    /// The networks this host is attached to.
     pub networks: Vec<NetworkLine>,
-    /// The way that the last connection with a relay took.
+    /// The route of the last connection to each relay.
     pub relays: BTreeMap<Authority, Way>,
-    /// What went wrong last, one line.
+    /// The most recent error, as one line.
     pub last_error: Option<String>,
 }
 
 impl Shown {
-    /// A node that was started with Safety so.
+    /// Returns the state of a node that was started with Safety on or off.
     pub const fn since_start(on: bool) -> Self {
         Self {
             on,
@@ -56,7 +56,7 @@ impl Shown {
         }
     }
 
-    /// The way to a relay: that of its last connection, or the one it would take.
+    /// Returns the route of the last connection to a relay, or the one it would take.
     pub fn way_to(&self, relay: &Authority) -> Way {
         let would = || match relay.host() {
             RelayHost::Onion(_) => Way::Onion,
@@ -68,21 +68,21 @@ impl Shown {
     }
 }
 
-/// The engine's end.
+/// The engine's end of the interface.
 #[derive(Debug)]
 pub struct Switch {
     wanted: watch::Sender<Wanted>,
-    /// `None` where no connection is ever made: what is wanted is so.
+    /// `None` for a node without a network, where the desired state is the actual state.
     shown: Option<watch::Receiver<Shown>>,
 }
 
 impl Switch {
-    /// For a node without a network.
+    /// Creates the switch for a node without a network.
     pub fn alone(settings: &Settings) -> Self {
         Self { wanted: wanted(settings).0, shown: None }
     }
 
-    /// For a node that connects, with the ends of who opens its connections.
+    /// Creates the switch for a networked node, with the channel ends for the egress.
     pub fn new(settings: &Settings) -> (Self, watch::Receiver<Wanted>, watch::Sender<Shown>) {
         let (wanted, follow) = wanted(settings);
         let (show, shown) = watch::channel(Shown::since_start(settings.server.safety_mode));
@@ -94,18 +94,18 @@ impl Switch {
         self.wanted.borrow().clone()
     }
 
-    /// Says what is wanted from now on. Returns whether that needs no new start.
+    /// Updates the desired state. Returns true if it takes effect without a restart.
     pub fn want(&self, change: impl FnOnce(&mut Wanted)) -> bool {
         self.wanted.send_modify(change);
         self.shown.is_none() || self.wanted.receiver_count() > 0
     }
 
-    /// Whether no connection is ever made.
+    /// Returns true if the node has no network.
     pub const fn is_alone(&self) -> bool {
         self.shown.is_none()
     }
 
-    /// How it stands.
+    /// Returns the actual state.
     pub fn shown(&self) -> Shown {
         match &self.shown {
             Some(shown) => shown.borrow().clone(),
@@ -113,7 +113,7 @@ impl Switch {
         }
     }
 
-    /// Whether it stands otherwise than when this was asked last.
+    /// Returns true if the actual state has changed since the last call.
     pub fn has_moved(&mut self) -> bool {
         let Some(shown) = &mut self.shown else { return false };
         let moved = shown.has_changed().unwrap_or(false);
@@ -123,7 +123,7 @@ impl Switch {
         moved
     }
 
-    /// Ready when [`Switch::has_moved`] would say yes.
+    /// Waits until [`Switch::has_moved`] would return true.
     pub async fn moves(&mut self) {
         if let Some(shown) = &mut self.shown
             && shown.changed().await.is_ok()

@@ -8,13 +8,13 @@ use tortalk_tor::PortAddress;
 
 use crate::egress::LOCALHOST;
 
-/// The folder of the node's own Tor, in the profile's.
+/// The private Tor's directory within the profile.
 pub const TOR_FOLDER: &str = "tor";
 
-/// Which Tor the settings want, and how.
+/// Builds the Tor options from the settings.
 pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options {
     let socks = settings.server.tor_socks.as_ref();
-    // A name would have to be asked for, which tells who listens that there is a Tor.
+    // Resolving a name would reveal the use of Tor to an eavesdropper.
     let name = socks.filter(|socks| port_address(socks).is_none());
     tortalk_tor::Options {
         folder: profile.join(TOR_FOLDER),
@@ -36,10 +36,10 @@ pub fn tor_options(settings: &Settings, profile: &Path) -> tortalk_tor::Options 
     }
 }
 
-/// No port is there: in place of one that the settings name, so that no other is tried.
+/// An unreachable address that replaces an unusable configured one, so that no default is tried.
 const NOBODY: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
 
-/// Where a port is; `None` for a name other than this machine's.
+/// Returns a port's address, or `None` for a host name other than `localhost`.
 pub fn port_address(port: &TorPort) -> Option<PortAddress> {
     match port {
         TorPort::Unix(path) => Some(PortAddress::Unix(path.clone())),
@@ -47,7 +47,7 @@ pub fn port_address(port: &TorPort) -> Option<PortAddress> {
     }
 }
 
-/// The address that a setting names, if it is one.
+/// Returns the socket address in a setting, if it needs no resolving.
 fn address(at: &HostPort) -> Option<SocketAddr> {
     let ip =
         if at.host == LOCALHOST { Ipv4Addr::LOCALHOST.into() } else { at.host.parse().ok()? };

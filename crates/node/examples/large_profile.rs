@@ -1,10 +1,10 @@
-//! Makes a profile with thousands of contacts and a long history, for
+//! Generates a profile with thousands of contacts and a long history, for
 //! `cargo xtask show weight`.
 //!
-//! `large_profile FOLDER CONTACTS MESSAGES [HOST PORT KEY]`: of the relay that all contacts
-//! have their mailboxes at, if one is given. Everything is written through the store's own
-//! interface. A few contacts have most of the messages, as with people; every fifth message
-//! of theirs is unread, and something waits to be delivered to every tenth contact.
+//! Usage: `large_profile FOLDER CONTACTS MESSAGES [HOST PORT KEY]`. The optional arguments name a
+//! relay that hosts every contact's mailbox. All data is written through the store's API. As in
+//! real use, a few contacts account for most messages. Every fifth incoming message is unread, and
+//! every tenth contact has an undelivered message.
 
 use std::error::Error;
 use std::path::Path;
@@ -30,7 +30,7 @@ type Problem = Box<dyn Error>;
 
 const HOUR: u64 = 3_600_000;
 const YEAR: u64 = 365 * 24 * HOUR;
-/// Messages in one transaction.
+/// Messages per transaction.
 const AT_ONCE: u32 = 10_000;
 const WORDS: [&str; 24] = [
     "harbour", "lantern", "river", "tomorrow", "evening", "train", "bread", "window", "letter",
@@ -87,7 +87,7 @@ fn main() -> Result<(), Problem> {
     Ok(())
 }
 
-/// A contact, and what is the same in all that was said with them.
+/// A contact and the state shared by all messages of the conversation.
 struct Person {
     contact: Contact,
     signed: SignedMessage,
@@ -160,7 +160,7 @@ fn text(random: &mut Seeded) -> String {
     words.map(|word| WORDS[usize::from(*word) % WORDS.len()]).collect::<Vec<_>>().join(" ")
 }
 
-/// The message of this number, delivered long ago.
+/// Builds the `n`th message, already delivered.
 fn message(n: u32, written_at: UnixMillis, people: &mut [Person]) -> Write {
     let mut random = Seeded::new(u64::from(n) ^ 1 << 40);
     let drawn = f64::from(u32::from_be_bytes(random.bytes())) / f64::from(u32::MAX);
@@ -200,7 +200,7 @@ fn message(n: u32, written_at: UnixMillis, people: &mut [Person]) -> Write {
     }))
 }
 
-/// A text to somebody whose key is not known to it yet.
+/// Builds a queued message that has not been sealed to the recipient's key yet.
 fn waiting(person: &mut Person, now: UnixMillis) -> Write {
     let message_id = MessageId::from_bytes(*person.contact.identity.as_bytes());
     person.said += 1;

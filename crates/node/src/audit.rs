@@ -21,7 +21,7 @@ use crate::discovery::interfaces::{self, Interface, InterfaceChoice, InterfaceKi
 pub struct Issue {
     /// The setting with its section, such as `tor.control`; `tor` if no Tor can be used at all.
     pub key: &'static str,
-    /// Whether the user has to act.
+    /// Indicates if the user has to act.
     pub severity: Severity,
     /// One line with the cause and, for an error, the remedy.
     pub message: String,

@@ -1,9 +1,9 @@
-//! The control socket: how other programs talk to a running node.
+//! The control socket: IPC between other processes and a running node.
 //!
-//! One line of JSON per request, one per answer, and after `events` one per
-//! event, on a Unix socket in the profile's folder that only its owner can open. On
-//! Windows that file names a pipe.
-//! `tortalk run --json` speaks the same lines on standard input and output.
+//! The protocol is JSON Lines: one line per request, one per response and, after `events`, one per
+//! event. It runs over a Unix socket in the profile directory that only the owner can open. On
+//! Windows that file holds the name of a pipe. `tortalk run --json` speaks the same protocol on
+//! standard input and output.
 //!
 //! ```text
 //! → {"id":1,"do":"send","to":"bob","text":"hi"}
@@ -15,9 +15,8 @@
 //! ← {"event":"received","at":1700000000000,…}
 //! ```
 //!
-//! Times are milliseconds since 1970 by this node's clock unless said otherwise,
-//! ids and keys are lower-case hexadecimal, states are the words of
-//! [`tortalk_mesh::DeliveryState::word`].
+//! Times are Unix milliseconds on this node's clock unless stated otherwise. Ids and keys are
+//! lower-case hexadecimal. States are the strings of [`tortalk_mesh::DeliveryState::word`].
 
 pub mod client;
 pub mod lines;

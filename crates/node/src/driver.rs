@@ -39,13 +39,13 @@ use crate::profile::Profile;
 use links::LinkTable;
 pub(crate) use settings::seen_by;
 
-/// Questions are answered for so long before it is looked what else is there.
+/// The time slice for queries before the engine checks for other work.
 const QUERY_SLICE: Duration = Duration::from_millis(10);
 /// The same when the node ends.
 const FINAL_QUERY_SLICE: Duration = Duration::from_millis(500);
-/// Deadlines are kept to this; no deadline can keep the thread from resting.
+/// The minimum interval between deadline wakeups, which prevents a busy loop.
 const REST: Duration = Duration::from_millis(2);
-/// Inputs that wait for the engine.
+/// Capacity of the engine's input queue.
 pub(crate) const INPUTS_WAITING_MAX: usize = 1024;
 
 /// Where the answer to a request goes.
@@ -53,12 +53,11 @@ pub(crate) type ResponseSender = oneshot::Sender<Result<Response, RequestError>>
 
 /// What the engine is told.
 pub(crate) enum DriverEvent {
-    /// Something that the machine takes as it is.
+    /// An input passed to the state machine unchanged.
     Mesh(Input),
     /// An event from a link, a relay or the onion service.
     Net(NetEvent),
-    /// None of the networks is there any more that this machine was on: this is what the node is
-    /// called from now on.
+    /// The host has left all its previous networks. Carries the node's new instance id.
     Moved(InstanceId),
     /// A user or program asks for something.
     Request(Asker, Box<Request>, ResponseSender),
@@ -70,7 +69,7 @@ impl From<NetEvent> for DriverEvent {
     }
 }
 
-/// What the engine needs from the rest of the node.
+/// The engine's handles to the rest of the node.
 pub(crate) struct EngineContext {
     pub(crate) inputs: mpsc::Receiver<DriverEvent>,
     pub(crate) to_self: mpsc::Sender<DriverEvent>,
@@ -81,22 +80,22 @@ pub(crate) struct EngineContext {
     pub(crate) links: Option<Arc<Links>>,
     /// `None` without a network.
     pub(crate) relays: Option<Relays>,
-    /// Those of the settings.
+    /// The configured relays.
     pub(crate) own_relays: Vec<OwnRelay>,
     /// The last state of each relay that was tried, kept after its connection is closed.
     pub(crate) relay_states: BTreeMap<RelayKey, RelayState>,
-    /// Told when the machine wants a beacon sent.
+    /// Notified when the state machine requests a beacon.
     pub(crate) beacon: Arc<tokio::sync::Notify>,
-    /// Told who may see the node.
+    /// Publishes the node's visibility.
     pub(crate) visibility: watch::Sender<tortalk_mesh::Visibility>,
     pub(crate) safety: Switch,
-    /// Where this machine is; `None` without a network.
+    /// The host's networks; `None` without a network.
     pub(crate) networks: Option<Networks>,
     pub(crate) onions: Arc<Onions>,
     pub(crate) about: About,
 }
 
-/// What never changes while a node runs.
+/// Values that are constant while a node runs.
 pub(crate) struct About {
     pub(crate) dir: std::path::PathBuf,
     pub(crate) port: u16,
@@ -107,9 +106,9 @@ pub(crate) struct About {
 pub(crate) struct NodeDriver {
     context: EngineContext,
     profile: Profile,
-    /// The settings that hold in this run, whatever the file says meanwhile.
+    /// The settings in effect for this run, regardless of later changes to the file.
     in_force: Settings,
-    /// The next Tor gets other settings than the one in use.
+    /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     table: LinkTable,
     /// The input that ended the wait, until the engine takes it.
@@ -121,19 +120,19 @@ pub(crate) struct NodeDriver {
 /// The engine with its event loop.
 pub(crate) struct EventLoop {
     engine: Engine<NodeDriver>,
-    /// No deadline wakes the thread before this.
+    /// Deadlines do not wake the thread before this instant.
     rested: Instant,
 }
 
-/// What ended the wait.
+/// The reason the engine woke.
 enum Woken {
     Input,
     Deadline,
-    /// Somebody waits for an answer.
+    /// A query is pending.
     Question,
-    /// Something about Safety, which is looked at after each round.
+    /// Safety's state changed. It is checked after every iteration.
     Safety,
-    /// There is nothing else to do than what is done beside other work.
+    /// The engine is idle and has background work.
     Spare,
     Stop,
 }
@@ -157,8 +156,8 @@ impl EventLoop {
         Ok(Self { engine: Engine::new(store, config, driver)?, rested: Instant::now() })
     }
 
-    /// Runs until the node is to end, or the store is beyond use. Gives the
-    /// profile back when everything else is let go of.
+    /// Runs until shutdown or a fatal store error. Returns the profile once everything else is
+    /// released.
     pub(crate) fn run(mut self) -> (Profile, Result<(), StoreError>) {
         let result = self.run_until_stopped();
         (self.engine.shut_down().profile, result)
@@ -178,7 +177,7 @@ impl EventLoop {
                 }
                 Woken::Question | Woken::Safety => {}
                 Woken::Spare => self.engine.do_background_work(),
-                // Whoever asked before the end has an answer, if that is soon.
+                // Answer pending queries within a short grace period.
                 Woken::Stop => return self.answer(FINAL_QUERY_SLICE),
             }
         }

@@ -1,4 +1,4 @@
-//! How the rest of a program talks to a node that runs inside it.
+//! The API of an in-process node.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,17 +14,17 @@ use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Respon
 use crate::discovery::interfaces::meant_by;
 use crate::driver::DriverEvent;
 
-/// Events kept for a listener that is slow.
+/// Events buffered for a slow subscriber.
 pub(crate) const EVENTS_KEPT: usize = 1024;
 
-/// A handle on a running node; any number of them, from any task.
+/// A cloneable handle to a running node, usable from any task.
 #[derive(Clone)]
 pub struct Handle {
     pub(crate) shared: Arc<Shared>,
     asker: Asker,
 }
 
-/// What all handles of one node have in common.
+/// State shared by all handles of a node.
 pub(crate) struct Shared {
     pub(crate) to_engine: mpsc::Sender<DriverEvent>,
     pub(crate) events: broadcast::Sender<EventLine>,
@@ -39,23 +39,24 @@ impl Handle {
         Self { shared: Arc::new(shared), asker: Asker::new(0) }
     }
 
-    /// A handle for somebody else: questions of the two are answered in turn, however
-    /// many one of them has.
+    /// Returns a handle for a separate client. Queries are answered round-robin across clients,
+    /// however many each has queued.
     #[must_use]
     pub fn for_another(&self) -> Self {
         let asker = Asker::new(self.shared.askers.fetch_add(1, Ordering::Relaxed) + 1);
         Self { shared: Arc::clone(&self.shared), asker }
     }
 
-    /// Asks for something and waits for the answer.
+    /// Sends a request and waits for the response.
     ///
     /// # Errors
-    /// The node's reason; nothing has changed then.
+    ///
+    /// The node's reason for rejecting it. Nothing has changed in that case.
     pub async fn request(&self, request: Request) -> Result<Response, RequestError> {
         self.submit(request).await.outcome().await
     }
 
-    /// Hands a request in; its place among others is decided when this returns.
+    /// Submits a request. Its order relative to other requests is fixed when this returns.
     pub async fn submit(&self, request: Request) -> Pending {
         match request {
             Request::Events => Pending::ready(Ok(Response::Done {})),
@@ -67,20 +68,20 @@ impl Handle {
             request => {
                 let (answer, answered) = oneshot::channel();
                 let input = DriverEvent::Request(self.asker, Box::new(request), answer);
-                // An engine that is gone drops the sender, and that is the answer.
+                // If the engine has stopped, the dropped responder signals the error.
                 let _stopped = self.shared.to_engine.send(input).await;
                 Pending(answered)
             }
         }
     }
 
-    /// Events from now on, `ready` first.
+    /// Subscribes to events, starting with `ready`.
     pub fn events(&self) -> Events {
         Events::new(self.shared.ready.clone(), self.shared.events.subscribe())
     }
 
-    /// Lets the node end: links are told, what is queued for them is sent.
-    /// [`crate::Node::wait`] returns when that is done.
+    /// Starts a graceful shutdown: links are flushed and peers notified. [`crate::Node::wait`]
+    /// returns when it is complete.
     pub fn stop(&self) {
         self.shared.phase.send_if_modified(|phase| {
             let running = *phase == Phase::Running;
@@ -97,7 +98,7 @@ impl Handle {
         let _sender_is_ours = phase.wait_for(|&phase| phase == Phase::Stopped).await;
     }
 
-    /// Whether the node has stopped.
+    /// Returns true if the node has stopped.
     pub fn has_stopped(&self) -> bool {
         *self.shared.phase.borrow() == Phase::Stopped
     }
@@ -140,27 +141,28 @@ impl Handle {
     }
 }
 
-/// An IP address, which may have an interface behind it, and a port.
+/// Splits into an IP address, with an optional interface suffix, and a port.
 fn split_address(text: &str) -> Option<(&str, u16)> {
     let (host, port) = match text.strip_prefix('[') {
         Some(rest) => rest.split_once("]:").filter(|(host, _)| host.contains(':'))?,
         None => text.split_once(':')?,
     };
-    // A name means no address, on whatever networks this machine is.
+    // Reject host names. This does not depend on the host's interfaces.
     meant_by(host, 0, &[])?;
     Some((host, port.parse().ok()?))
 }
 
-/// A request that was handed in.
+/// A submitted request.
 #[derive(Debug)]
 #[must_use = "this holds the response to the request"]
 pub struct Pending(oneshot::Receiver<Result<Response, RequestError>>);
 
 impl Pending {
-    /// Waits for the answer.
+    /// Waits for the response.
     ///
     /// # Errors
-    /// The node's reason.
+    ///
+    /// The node's reason for rejecting the request.
     pub async fn outcome(self) -> Result<Response, RequestError> {
         self.0.await.unwrap_or_else(|_| {
             Err(RequestError::new(
@@ -178,7 +180,7 @@ impl Pending {
     }
 }
 
-/// The events of a node, one after the other.
+/// A stream of node events.
 #[derive(Debug)]
 pub struct Events {
     first: Option<EventLine>,
@@ -186,14 +188,13 @@ pub struct Events {
 }
 
 impl Events {
-    /// `ready`, then what comes.
+    /// Creates a stream that yields `ready`, then the events of `rest`.
     pub(crate) fn new(ready: NodeEvent, rest: broadcast::Receiver<EventLine>) -> Self {
         Self { first: Some(EventLine { at: unix_now(), event: ready }), rest }
     }
 
-    /// The next event; `None` when the node is gone. Whoever is too slow gets
-    /// [`NodeEvent::Missed`] in place of what was left out. Nothing is lost when
-    /// the future is dropped.
+    /// Returns the next event, or `None` once the node is gone. A slow subscriber gets
+    /// [`NodeEvent::Missed`] in place of the dropped events. Cancel safe.
     pub async fn next(&mut self) -> Option<EventLine> {
         if let Some(first) = self.first.take() {
             return Some(first);

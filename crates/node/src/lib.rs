@@ -30,7 +30,7 @@ pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
 pub use tortalk_discovery as discovery;
 pub use tortalk_keys::{invite, name, recovery};
 pub use tortalk_model::entropy::Entropy;
-/// The longest text that [`control::protocol::Request::Send`] takes.
+/// The maximum text length that [`control::protocol::Request::Send`] accepts.
 pub use tortalk_model::limits::BODY_BYTES_MAX as TEXT_BYTES_MAX;
 pub use tortalk_model::{InstanceId, UnixMillis};
 pub use tortalk_net::clock::Clock;
@@ -42,6 +42,6 @@ pub use tortalk_settings::{
 };
 pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, StoreFault};
 pub use tortalk_store::StoreError;
-/// When two names, and a word and what is searched for, are the same.
+/// Text normalisation for comparing names and matching search terms.
 pub use tortalk_textnorm as textnorm;
 pub use tortalk_tor::install;

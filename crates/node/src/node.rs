@@ -1,4 +1,4 @@
-//! A running node: what is started, in which order it ends.
+//! Node startup and ordered shutdown.
 
 mod neighbourhood;
 
@@ -34,23 +34,23 @@ use crate::handle::{EVENTS_KEPT, Events, Handle, Phase, Shared, unix_now};
 use crate::profile::Profile;
 use neighbourhood::Neighbourhood;
 
-/// Links get this long to say goodbye.
+/// The timeout for links to close gracefully.
 const GOODBYE_MAX: Duration = Duration::from_secs(3);
-/// Connections with relays are gone by then.
+/// The timeout for relay connections to close.
 const RELAYS_GOODBYE_MAX: Duration = Duration::from_secs(2);
 
-/// How to run a node; what else it needs stands in its settings.
+/// Options for running a node. Everything else comes from its settings.
 #[derive(Debug, Clone)]
 pub struct NodeOptions {
-    /// What holds for this run in place of the profile's own settings.
+    /// Settings that override the profile's for this run.
     pub settings: Option<Settings>,
-    /// Whether to meet others at all.
+    /// Enables networking.
     pub network: Network,
-    /// Whether other processes may talk to the node.
+    /// Enables IPC with other processes.
     pub control: Control,
-    /// Where beacons go; only tests have others than the protocol's.
+    /// The beacons' multicast groups. Only tests override the protocol's.
     pub groups: Groups,
-    /// What tells the time.
+    /// The time source.
     pub clock: Clock,
 }
 
@@ -66,70 +66,71 @@ impl Default for NodeOptions {
     }
 }
 
-/// Whether a node meets others.
+/// Enables or disables a node's networking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Network {
-    /// It listens, looks for neighbours and dials.
+    /// The node listens, discovers neighbours and dials.
     On,
-    /// No socket is opened: for work on the profile alone.
+    /// No socket is opened. For offline work on the profile.
     Off,
 }
 
-/// Whether other processes may talk to a node.
+/// Enables or disables IPC with other processes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Control {
-    /// Over `control.sock` in the profile's folder, its owner only.
+    /// Serve `control.sock` in the profile directory, for its owner only.
     Socket,
-    /// Not at all.
+    /// No control socket.
     Off,
 }
 
-/// Why a node did not start. Nothing of it runs then.
+/// An error starting a node. Nothing is left running.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum StartError {
     /// The store cannot be used.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// There is no port for links.
+    /// The port for links could not be bound.
     #[error(transparent)]
     Listen(#[from] ListenError),
-    /// There is no control socket.
+    /// The control socket could not be created.
     #[error(transparent)]
     Control(#[from] ControlError),
-    /// The system does not give what a node needs.
+    /// The OS could not provide a required resource.
     #[error("cannot start torTalk ({0}): close other programs and try again")]
     System(io::Error),
 }
 
-/// Why a node has ended by itself.
+/// The reason a node stopped on its own.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NodeError {
-    /// The store is beyond use.
+    /// A fatal store error.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// A mistake in torTalk.
+    /// A bug in torTalk.
     #[error("torTalk stopped because of an internal error: please report it")]
     Crashed,
 }
 
-/// A running node. Dropping it lets it end; [`Node::wait`] waits for that.
+/// A running node. Dropping it starts shutdown; [`Node::wait`] waits for completion.
 #[derive(Debug)]
 pub struct Node {
     handle: Handle,
     supervisor: JoinHandle<Result<(), NodeError>>,
     ended: Option<Result<(), NodeError>>,
     port: u16,
-    /// Until somebody wants them.
+    /// The event subscription from startup, until it is claimed.
     from_start: Option<Events>,
 }
 
 impl Node {
-    /// Starts a node on a profile. Call it inside a multi-threaded tokio runtime.
+    /// Starts a node on a profile. Requires a multi-threaded tokio runtime.
     ///
     /// # Errors
-    /// [`StartError`]; what was started is ended again.
+    ///
+    /// [`StartError`]. Anything already started is stopped.
     pub async fn start(profile: Profile, options: NodeOptions) -> Result<Self, StartError> {
         let settings = options.settings.unwrap_or_else(|| profile.settings().clone());
         let profile = change_key_if_due(profile).await?;
@@ -152,7 +153,7 @@ impl Node {
         let Parts { handle, mut context, mut config, gone, from_start } = parts;
         let links = context.links.clone();
         let (mut helpers, mut relays_gone) = (Vec::new(), None);
-        // Also without a network: the card goes on naming them.
+        // Needed even without a network, so that the card keeps listing them.
         context.own_relays = relays::own_relays(&settings);
         config.relays = context.own_relays.iter().filter_map(OwnRelay::address).collect();
         config.awaits_relays = config.relays.len() < context.own_relays.len();
@@ -197,32 +198,33 @@ impl Node {
         Ok(Self { handle, supervisor, ended: None, port, from_start: Some(from_start) })
     }
 
-    /// A handle on it.
+    /// Returns a handle to the node.
     pub fn handle(&self) -> Handle {
         self.handle.clone()
     }
 
-    /// Events since the start, `ready` first: nothing is left out that came about before
-    /// this was called. When called again it is [`Handle::events`].
+    /// Returns all events since startup, beginning with `ready`. Later calls behave like
+    /// [`Handle::events`].
     pub fn events(&mut self) -> Events {
         self.from_start.take().unwrap_or_else(|| self.handle.events())
     }
 
-    /// How many listen to its events, in this process and in others.
+    /// Returns the number of event subscribers, in this process and others.
     pub fn listeners(&self) -> usize {
         let unclaimed = usize::from(self.from_start.is_some());
         self.handle.shared.events.receiver_count().saturating_sub(unclaimed)
     }
 
-    /// The TCP port of its links; 0 without a network.
+    /// Returns the TCP port for links, or 0 without a network.
     pub const fn port(&self) -> u16 {
         self.port
     }
 
-    /// Waits until the node has ended; the profile is free then.
+    /// Waits until the node has stopped and the profile is unlocked.
     ///
     /// # Errors
-    /// Why it has ended, if nobody has asked it to. The same each time.
+    ///
+    /// The reason, if the node stopped on its own. Repeated calls return the same result.
     pub async fn wait(&mut self) -> Result<(), NodeError> {
         if self.ended.is_none() {
             let ended = (&mut self.supervisor).await;
@@ -231,10 +233,11 @@ impl Node {
         self.ended.clone().expect("it was put there just now")
     }
 
-    /// Lets the node end and waits for that: links are told, what is queued for
-    /// them is sent, at most for three seconds.
+    /// Shuts the node down and waits for it. Links are flushed and peers notified, for at most
+    /// three seconds.
     ///
     /// # Errors
+    ///
     /// As [`Node::wait`].
     pub async fn stop(mut self) -> Result<(), NodeError> {
         self.handle.stop();
@@ -248,7 +251,7 @@ impl Drop for Node {
     }
 }
 
-/// What the engine and everybody else have in common.
+/// The channels and state shared between the engine and the other components.
 struct Parts {
     handle: Handle,
     context: EngineContext,
@@ -328,8 +331,8 @@ impl Parts {
     }
 }
 
-/// Makes the connections with relays possible, and asks those of the settings
-/// for their keys that have none there. The receiver learns when all are gone.
+/// Sets up relay connections and fetches the keys of configured relays that have none. The receiver
+/// closes when all connections have ended.
 fn start_relays(
     settings: &Settings,
     profile: &Profile,
@@ -345,8 +348,7 @@ fn start_relays(
     gone
 }
 
-/// Lets the machine look again as soon as a clock has jumped: what it waits for by time may be
-/// over.
+/// Ticks the state machine after every clock jump, since its deadlines may have passed.
 async fn tell_jumps(
     clock: Clock,
     to_engine: mpsc::Sender<DriverEvent>,
@@ -377,17 +379,16 @@ async fn change_key_if_due(mut profile: Profile) -> Result<Profile, StartError> 
 
 async fn open_store(profile: &Profile) -> Result<Store, StartError> {
     let (path, key) = (profile.store_path().to_owned(), profile.key().clone());
-    // An older one is brought up to date: seconds, for a long history.
+    // Migrating an older store takes seconds for a long history.
     let opening = tokio::task::spawn_blocking(move || Store::open(&path, key, Box::new(OsEntropy)));
     let opened = opening.await.map_err(|error| StartError::System(io::Error::other(error)))?;
     Ok(opened?)
 }
 
-/// What the engine's thread leaves behind: the profile, still locked.
+/// The result of the engine thread, with the still-locked profile.
 type Ended = (Profile, Result<(), StoreError>);
 
-/// Starts the engine's thread; the receiver learns how it ended, after it has
-/// let go of the store.
+/// Starts the engine thread. The receiver gets its result after the store is closed.
 fn start_engine(
     store: Store,
     profile: Profile,
@@ -405,7 +406,7 @@ fn start_engine(
     Ok(engine_ended)
 }
 
-/// Sees a node to its end.
+/// Coordinates a node's shutdown.
 struct Supervisor {
     handle: Handle,
     links: Option<Arc<Links>>,
@@ -428,7 +429,7 @@ impl Supervisor {
         if tokio::time::timeout(GOODBYE_MAX, self.gone.recv()).await.is_err() {
             tracing::debug!("some links did not close cleanly");
         }
-        // They have a bound of their own, and began to end before the links did.
+        // Relay connections have their own timeout and began closing before the links.
         if let Some(relays_gone) = &mut self.relays_gone
             && tokio::time::timeout(RELAYS_GOODBYE_MAX, relays_gone.recv()).await.is_err()
         {
@@ -438,7 +439,7 @@ impl Supervisor {
             outlet.stop_tor().await;
         }
         let shared = &self.handle.shared;
-        // Nobody listening is no fault.
+        // Having no subscribers is not an error.
         let _heard_by = shared.events.send(EventLine { at: unix_now(), event: NodeEvent::Stopped });
         shared.phase.send_replace(Phase::Stopped);
         for helper in self.helpers {
@@ -446,7 +447,7 @@ impl Supervisor {
                 tracing::error!("a task of the node panicked: please report it");
             }
         }
-        // Nothing of the node is left: now others may have the folder.
+        // Everything has stopped, so release the profile lock.
         drop(profile);
         outcome
     }

@@ -1,8 +1,8 @@
-//! Making a profile, so that it is whole or not there.
+//! Atomic profile creation.
 //!
-//! The file `creating` is the first that is made and the last that is removed;
-//! `identity.bin` is the last that is written. Whatever a crash leaves is
-//! therefore known to be of no worth: no secret in it was ever used.
+//! The marker file `creating` is created first and removed last, and `identity.bin` is written
+//! last. Anything a crash leaves behind is therefore safe to discard, because none of its secrets
+//! was ever used.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -26,21 +26,21 @@ use super::passphrase::{Argon2Cost, Passphrase};
 use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, reserved};
 use crate::entropy::OsEntropy;
 
-/// What a new profile is made of.
+/// Parameters for a new profile.
 pub struct NewProfile<'a> {
-    /// The folder; made where it is not there, and empty but for settings.
+    /// The directory. Created if missing; may contain only settings.
     pub dir: &'a Path,
-    /// The name in the person's card; empty for none.
+    /// The name in the user's card; empty for none.
     pub name: &'a str,
-    /// What seals it, if anything.
+    /// The passphrase that protects the profile, if any.
     pub passphrase: Option<&'a Passphrase>,
-    /// How dear a guess of the passphrase is.
+    /// The cost of one passphrase guess.
     pub cost: Argon2Cost,
-    /// Who it is; somebody new without.
+    /// Fixed key seeds. Random ones are generated without them.
     pub person: Option<&'a PersonSeeds>,
 }
 
-/// What a person is derived from, for the published people of a conformance suite.
+/// The seeds of a user's keys, for the published test identities of a conformance suite.
 #[derive(Zeroize, ZeroizeOnDrop)]
 pub struct PersonSeeds {
     /// Ed25519 seed of the identity key.
@@ -54,7 +54,7 @@ pub struct PersonSeeds {
 }
 
 impl PersonSeeds {
-    /// Somebody new.
+    /// Generates random seeds.
     pub(crate) fn random(entropy: &mut dyn Entropy) -> Self {
         Self {
             identity: entropy::array(entropy),
@@ -65,14 +65,14 @@ impl PersonSeeds {
     }
 }
 
-/// Makes a profile: folder, settings, keys, an empty database and, last, the
-/// identity.
+/// Creates a profile: directory, settings, keys, an empty database and, last, the identity.
 ///
-/// Settings that are there already stay, but for the name.
+/// Existing settings are kept, except for the name.
 ///
 /// # Errors
-/// See [`CreateError`]. What was made is removed again as far as the disk lets
-/// us; a profile that is there is never touched.
+///
+/// See [`CreateError`]. Created files are removed on a best-effort basis. An existing profile is
+/// never touched.
 pub fn create(
     new: &NewProfile<'_>,
     now: UnixMillis,
@@ -96,7 +96,7 @@ pub fn create(
             return Err(error.into());
         }
     };
-    // Somebody may have been faster, as long as the lock was not ours.
+    // Check again, because another process may have won the race before we took the lock.
     if super::exists(new.dir) {
         return Err(CreateError::AlreadyThere { dir: new.dir.to_owned() });
     }
@@ -141,7 +141,7 @@ fn build(
     Ok(Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock })
 }
 
-/// A folder with something else in it is not made a profile of.
+/// Rejects a directory that contains unrelated files.
 fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
     let unreadable =
         |error: io::Error| FileError::Unreadable { path: dir.to_owned(), reason: error.kind() };
@@ -157,7 +157,7 @@ fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
         if is_secret && !was_at_work {
             return Err(CreateError::Remains { dir: dir.to_owned() });
         }
-        // A window is there before its profile, and keeps files of its own.
+        // The desktop app runs before its profile exists and keeps its own files here.
         let is_ours = [SETTINGS_FILE, LOCK_FILE, CREATING_FILE].iter().any(|ours| name == *ours)
             || name.to_str().is_some_and(|name| {
                 name.starts_with("window.") || name.starts_with('.') && name.ends_with(".new")
@@ -169,17 +169,17 @@ fn refuse_other_folders(dir: &Path) -> Result<(), CreateError> {
     Ok(())
 }
 
-/// What SQLite puts behind a database's name for itself and its helpers.
+/// The suffixes of a SQLite database and its auxiliary files.
 pub(crate) const STORE_ENDS: [&str; 4] = ["", "-wal", "-shm", "-journal"];
 
-/// The database and what SQLite keeps beside it.
+/// Returns true for the database and its auxiliary files.
 fn is_of_store(name: &OsStr) -> bool {
     name.to_str()
         .and_then(|name| name.strip_prefix(STORE_FILE))
         .is_some_and(|rest| STORE_ENDS.contains(&rest))
 }
 
-/// Whose `settings.toml` is in the folder.
+/// The origin of the directory's `settings.toml`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum SettingsFile {
     Theirs,
@@ -190,18 +190,18 @@ fn settings_there(dir: &Path) -> SettingsFile {
     if dir.join(SETTINGS_FILE).exists() { SettingsFile::Theirs } else { SettingsFile::Ours }
 }
 
-/// What has been made so far; removed again unless it is done.
+/// A guard that removes a partly created profile on drop.
 struct Work<'a> {
     dir: &'a Path,
     folder: Created,
     settings: SettingsFile,
-    /// The database, from when there was none at its place.
+    /// The database's path, if it did not exist before.
     store: Option<PathBuf>,
     done: bool,
 }
 
 impl Work<'_> {
-    /// Keys and database of this attempt or of one that a crash ended.
+    /// Removes the keys and database of this attempt or of a crashed one.
     fn remove_secrets(&self) {
         let in_folder = self.dir.join(STORE_FILE);
         for store in self.store.iter().chain([&in_folder]) {
@@ -236,7 +236,7 @@ impl Drop for Work<'_> {
     }
 }
 
-/// Removes a folder of ours if nothing is left in it.
+/// Removes one of our directories if it is empty.
 fn remove_folder(path: &Path) {
     if let Err(error) = fs::remove_dir(path) {
         tracing::debug!(path = %path.display(), %error, "cannot remove a folder");

@@ -1,14 +1,15 @@
-//! The system's randomness: the one door to it.
+//! The single entry point for OS randomness.
 
 use tortalk_model::entropy::Entropy;
 
-/// Fills from the operating system's generator. Copies are the same source.
+/// The operating system's random number generator.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct OsEntropy;
 
 impl Entropy for OsEntropy {
     /// # Panics
-    /// When the system has no randomness. Nothing safe can be done without it.
+    ///
+    /// If the OS provides no randomness, without which nothing can be done safely.
     fn fill(&mut self, out: &mut [u8]) {
         getrandom::fill(out).expect("the system's generator answers");
     }

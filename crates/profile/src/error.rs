@@ -1,4 +1,4 @@
-//! What can be wrong with a profile, each in one line that says what to do.
+//! Profile errors. Each message is one line that includes the remedy.
 
 use std::path::PathBuf;
 
@@ -9,52 +9,52 @@ use tortalk_store::StoreError;
 
 use super::files::FileError;
 
-/// Why a profile could not be opened. Nothing in it has changed.
+/// An error opening a profile. The profile is unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenError {
-    /// No folder, or nothing of a profile in it.
+    /// The directory is missing or contains no profile.
     #[error("{}: no profile found: create one with `tortalk init`", dir.display())]
     NotThere {
         /// The folder.
         dir: PathBuf,
     },
-    /// Making the profile was interrupted.
+    /// Profile creation was interrupted.
     #[error("{}: this profile is incomplete: run `tortalk init` again", dir.display())]
     Unfinished {
         /// The folder.
         dir: PathBuf,
     },
-    /// Another process has it, or it cannot be written.
+    /// The profile is locked by another process or is not writable.
     #[error(transparent)]
     Lock(#[from] LockError),
-    /// The settings are wrong.
+    /// The settings are invalid.
     #[error(transparent)]
     Settings(#[from] SettingsError),
-    /// One of the relays in the settings cannot be.
+    /// A configured relay has an invalid onion address.
     #[error(transparent)]
     Relay(#[from] MisspeltOnion),
     /// There is no identity.
     #[error("{}: the identity file is missing: restore it from a backup", path.display())]
     IdentityMissing {
-        /// Where it is looked for.
+        /// The expected path.
         path: PathBuf,
     },
-    /// The identity does not open.
+    /// The identity file cannot be opened.
     #[error("{}: {fault}", path.display())]
     Identity {
         /// The file.
         path: PathBuf,
-        /// What is wrong with it.
+        /// The cause.
         fault: IdentityFault,
     },
     /// A mailbox key is not in `keys/`.
     #[error("{}: this key is missing: restore it from a backup", path.display())]
     KeyMissing {
-        /// Where it is looked for.
+        /// The expected path.
         path: PathBuf,
     },
-    /// A key's file was changed, or is another profile's.
+    /// A key file was modified or belongs to another profile.
     #[error(
         "{}: this key is damaged or belongs to another profile: restore it from a backup{}",
         path.display(),
@@ -63,9 +63,9 @@ pub enum OpenError {
     KeyDamaged {
         /// The file.
         path: PathBuf,
-        /// Whether the profile works without it: a sealing key's seed, a mailbox that
-        /// was replaced, or the keys for onion services. What was sealed to it alone
-        /// stays closed then, and an onion service gets another name.
+        /// True if the profile works without it: a sealing key's seed, a retired mailbox, or the
+        /// onion keys. Messages sealed only to it can then not be opened, and the onion service
+        /// gets a new address.
         replaceable: bool,
     },
     /// A key's file was written by a newer torTalk.
@@ -100,37 +100,36 @@ pub struct ReservedPath {
     pub path: PathBuf,
 }
 
-/// A relay of the settings is at an onion address that no service has. The settings know only how
-/// long such a name is.
+/// A configured relay has an invalid onion address. The settings parser checks only its length.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("settings.toml: invalid onion address in {url}: a character is wrong; copy it again")]
 pub struct MisspeltOnion {
-    /// The relay, as it stands there.
+    /// The relay's URL as written in the settings.
     pub url: String,
 }
 
-/// What is wrong with `identity.bin`.
+/// An error reading `identity.bin`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum IdentityFault {
-    /// Another kind of file.
+    /// It is a different kind of file.
     #[error("not a torTalk identity file: restore the correct file")]
     NotIdentity,
     /// Written by a later version.
     #[error("written by a newer torTalk (format {0}): update torTalk")]
     Newer(u16),
-    /// Cut off or changed.
+    /// Truncated or modified.
     #[error("the file is damaged: restore it from a backup")]
     Damaged,
     /// A passphrase is set and none was given.
     #[error("this profile has a passphrase: enter it")]
     NeedsPassphrase,
-    /// It does not open with this passphrase.
+    /// The passphrase is wrong.
     #[error("the passphrase is wrong: try again")]
     WrongPassphrase,
 }
 
-/// Why a profile could not be made. What was made of it is removed again.
+/// An error creating a profile. Partly created files are removed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CreateError {
@@ -140,7 +139,7 @@ pub enum CreateError {
         /// The folder.
         dir: PathBuf,
     },
-    /// Keys or messages without an identity: somebody's remains.
+    /// The directory holds keys or messages without their identity.
     #[error(
         "{}: this folder has keys or messages but no identity file: restore the identity file from \
          a backup, or choose another folder",
@@ -150,19 +149,19 @@ pub enum CreateError {
         /// The folder.
         dir: PathBuf,
     },
-    /// A folder with other things in it.
+    /// The directory contains unrelated files.
     #[error("{}: the folder is not empty: choose another one", dir.display())]
     NotEmpty {
         /// The folder.
         dir: PathBuf,
     },
-    /// The name cannot be one.
+    /// The name is invalid.
     #[error("{0}")]
     Name(#[from] NameError),
-    /// Another process is at work in the folder, or it cannot be written.
+    /// The directory is locked by another process or is not writable.
     #[error(transparent)]
     Lock(#[from] LockError),
-    /// The settings that are there already are wrong.
+    /// The existing settings are invalid.
     #[error(transparent)]
     Settings(#[from] SettingsError),
     /// The name could not be put into the settings.
@@ -171,7 +170,7 @@ pub enum CreateError {
     /// A file could not be written.
     #[error(transparent)]
     File(#[from] FileError),
-    /// The database could not be made.
+    /// The database could not be created.
     #[error(transparent)]
     Store(#[from] StoreError),
     /// The settings put the identity or the database where it would be overwritten.
@@ -179,11 +178,11 @@ pub enum CreateError {
     Reserved(#[from] ReservedPath),
 }
 
-/// Why a passphrase change failed. Except for [`Self::Unfinished`], the old one still applies.
+/// An error changing the passphrase. Except for [`Self::Unfinished`], the old one still applies.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum PassphraseError {
-    /// The profile does not open.
+    /// The profile cannot be opened.
     #[error(transparent)]
     Open(#[from] OpenError),
     /// The new file could not be written.
@@ -194,41 +193,41 @@ pub enum PassphraseError {
     Unfinished(OpenError),
 }
 
-/// Why a recovery code was not used. But for [`Self::Unfinished`] the profile is as it was.
+/// An error using a recovery code. Except for [`Self::Unfinished`], the profile is unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum RecoveryError {
-    /// There is no paper for this profile.
+    /// This profile has no recovery code.
     #[error(
         "this profile has no recovery code, so you cannot prove your identity to your contacts: \
          create a new profile, and send them its invite yourself"
     )]
     None,
-    /// It is the code of another identity.
+    /// The code belongs to another identity.
     #[error(
         "this recovery code does not belong to this profile: check that you have the right \
          recovery sheet"
     )]
     OtherCode,
-    /// Nobody comes after themselves.
+    /// An identity cannot succeed itself.
     #[error("this is the invite of the current profile: give the invite of the lost one")]
     Itself,
-    /// It comes after somebody else already.
+    /// This profile already succeeds another identity.
     #[error(
         "this profile already replaces another lost identity: create a new profile for this one"
     )]
     ComesAfterAnother,
-    /// More than fits into a contact request.
+    /// The text is too long for a contact request.
     #[error("the message for your contacts is too long ({0} bytes, limit 1024): shorten it")]
     LongGreeting(usize),
-    /// The disk has failed before another identity had taken the place of this one, or in the
-    /// middle; then the next start goes on with it.
+    /// A disk error occurred before or during the identity rotation. In the latter case the next
+    /// start finishes it.
     #[error("{0}; keep both the old and the new recovery sheet until you know which one is valid")]
     Unfinished(OpenError),
     /// The profile could not be re-encrypted, so it keeps its identity and recovery code.
     #[error("{0}; nothing has changed: keep the old recovery sheet and discard the new one")]
     Unchanged(OpenError),
-    /// The disk has failed.
+    /// A disk error.
     #[error(transparent)]
     Open(#[from] OpenError),
 }

@@ -1,15 +1,12 @@
-//! How long the clock has said that a seed is due, counted over restarts.
+//! Tracks, across restarts, how long each seed has been due for erasure.
 //!
-//! A seed that was erased is gone, whatever the clock says later. So nothing is
-//! erased before the clock has said for 24 hours of running time that it is due.
-//! Running time is that in which a process works with the profile, measured by a
-//! clock that nobody sets: at each look what has gone by since the last one, and
-//! five minutes at most, for a machine that slept did not run. A look at which
-//! the clock says that the seed is not due takes an hour off.
+//! Erasure is irreversible even if the wall clock was wrong, so a seed is erased only after it has
+//! been due for 24 hours of uptime. Uptime is time in which a process has the profile open,
+//! measured on the monotonic clock. Each check adds the time since the previous one, capped at five
+//! minutes to exclude suspend. A check at which the seed is not due subtracts an hour.
 //!
-//! The counts are a file in `keys/`, written when one begins or ends, when one
-//! has grown by an hour, and at the end of a run. What a crash takes from a count
-//! is an hour at most, and it is taken, never added.
+//! The counters are stored in a file in `keys/`. It is written when a counter starts, ends or has
+//! grown by an hour, and at shutdown. A crash loses at most an hour and never adds time.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -19,18 +16,18 @@ use tortalk_model::{KeyId, MonoMillis, Now};
 
 use super::sealing::StoredKey;
 
-/// Counts that one file holds; it has to stay small.
+/// Maximum counters in the file, which must stay small.
 pub(crate) const NOTED_MAX: usize = 200;
-/// What a look takes off at which a seed is not due: who turns the clock back once a day keeps
-/// no seed by that.
+/// The amount subtracted by a check at which a seed is not due. Setting the clock back once a day
+/// therefore cannot preserve a seed.
 const TAKEN_OFF: Duration = Duration::from_secs(3600);
-/// A count that has grown by this much is noted.
+/// A counter is persisted after growing by this much.
 const NOTE_EVERY: Duration = Duration::from_secs(3600);
 
-/// The running time that each due seed has been due.
+/// The uptime for which each seed has been due.
 pub(crate) type Counts = BTreeMap<KeyId, Duration>;
 
-/// The counts as they are and as they were last written.
+/// The current counters and their last persisted values.
 #[derive(Debug, Default)]
 pub(crate) struct Due {
     counts: Counts,
@@ -39,12 +36,12 @@ pub(crate) struct Due {
 }
 
 impl Due {
-    /// Goes on from what an earlier run has noted.
+    /// Resumes from the counters of an earlier run.
     pub(crate) fn resume(noted: Counts) -> Self {
         Self { counts: noted.clone(), noted, looked: None }
     }
 
-    /// Looks at the clock.
+    /// Updates the counters for the current time.
     pub(crate) fn look(&mut self, sealing: &[StoredKey], now: Now) {
         let before = self.looked.replace(now.mono);
         let ran = before.map_or(Duration::ZERO, |before| now.mono.since(before));
@@ -63,7 +60,7 @@ impl Due {
         self.counts = due.collect();
     }
 
-    /// Whether the clock has said for long enough that this seed is to go.
+    /// Returns true if this seed has been due long enough to be erased.
     pub(crate) fn is_over(&self, key_id: KeyId) -> bool {
         let Some(count) = self.counts.get(&key_id) else { return false };
         // req: SEA-43
@@ -77,7 +74,7 @@ impl Due {
         self.counts.remove(&key_id);
     }
 
-    /// The counts to write, if it is time to.
+    /// Returns the counters if they should be persisted now.
     pub(crate) fn to_note(&self, when: Note) -> Option<Counts> {
         let counts: Counts =
             self.counts.iter().take(NOTED_MAX).map(|(key, count)| (*key, *count)).collect();
@@ -98,11 +95,11 @@ impl Due {
     }
 }
 
-/// When counts are written.
+/// The policy for persisting counters.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Note {
-    /// When there is a reason.
+    /// Only after a significant change.
     InTime,
-    /// Whenever they have changed.
+    /// After any change.
     AtTheEnd,
 }

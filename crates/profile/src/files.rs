@@ -1,4 +1,4 @@
-//! Files that are there as a whole or not at all, and only for their owner.
+//! Atomic, owner-only file operations.
 
 use std::fs::{self, DirBuilder, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
@@ -12,7 +12,7 @@ pub(crate) const NEW_END: &str = ".new";
 /// Suffix of a file that a key change has staged.
 pub(crate) const STAGED_END: &str = ".rekey";
 
-/// Why a file could not be read or written. Each prints as one line.
+/// An error reading or writing a file. Each prints as one line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum FileError {
@@ -21,7 +21,7 @@ pub enum FileError {
     Unreadable {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         reason: io::ErrorKind,
     },
     /// It cannot be written.
@@ -29,7 +29,7 @@ pub enum FileError {
     Unwritable {
         /// The file.
         path: PathBuf,
-        /// What is wrong.
+        /// The cause.
         fault: StoreFault,
     },
 }
@@ -40,8 +40,7 @@ impl FileError {
     }
 }
 
-/// The file's bytes, at most one more than `limit` of them; `None` when there is
-/// no such file.
+/// Reads at most `limit` + 1 bytes of a file. Returns `None` if it does not exist.
 pub(crate) fn read(path: &Path, limit: usize) -> Result<Option<Zeroizing<Vec<u8>>>, FileError> {
     let unreadable =
         |error: io::Error| FileError::Unreadable { path: path.to_owned(), reason: error.kind() };
@@ -50,18 +49,18 @@ pub(crate) fn read(path: &Path, limit: usize) -> Result<Option<Zeroizing<Vec<u8>
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(unreadable(error)),
     };
-    // Reserved whole, so that no outgrown copy of a secret stays in memory.
+    // Allocate once, so that reallocation leaves no copy of a secret in memory.
     let mut bytes = Zeroizing::new(Vec::with_capacity(limit + 1));
     file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(unreadable)?;
     Ok(Some(bytes))
 }
 
-/// Puts `bytes` in the file's place: written beside it, synced, renamed, and the
-/// folder synced. A crash leaves the old file or the new one.
+/// Replaces a file atomically: writes a temporary file, fsyncs it, renames it and fsyncs the
+/// directory. A crash leaves either the old or the new file.
 ///
-/// The caller holds the profile's lock, so nobody else writes the same file.
+/// The caller holds the profile lock, so there is no concurrent writer.
 pub(crate) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
-    // A link stays one; what it points to is replaced.
+    // Preserve a symlink and replace its target.
     let target = resolve(path);
     let beside = hidden_beside(&target, NEW_END);
     let replaced = write_new(&beside, bytes)
@@ -73,7 +72,7 @@ pub(crate) fn replace(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
     })
 }
 
-/// Makes a folder for its owner alone, or makes one that is there such.
+/// Creates an owner-only directory, or restricts an existing one.
 pub(crate) fn private_folder(path: &Path) -> Result<Created, FileError> {
     let made = || -> io::Result<Created> {
         let mut builder = DirBuilder::new();
@@ -99,14 +98,14 @@ pub(crate) fn private_folder(path: &Path) -> Result<Created, FileError> {
     made().map_err(|error| FileError::unwritable(path, &error))
 }
 
-/// When a folder was made.
+/// Indicates if a directory was newly created.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Created {
     Now,
     Before,
 }
 
-/// Removes a file of ours that is not needed. What stays does no harm.
+/// Removes an unneeded file of ours. Failure is harmless.
 pub(crate) fn remove_quietly(path: &Path) {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
@@ -178,7 +177,7 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut file = match options.open(path) {
-        // Left by a crash. Not opened but replaced: it could be a link.
+        // Left by a crash. Remove it rather than open it, since it could be a symlink.
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             fs::remove_file(path)?;
             options.open(path)?
@@ -189,9 +188,9 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     file.sync_all()
 }
 
-/// Makes names that were given or taken in the file's folder durable.
+/// Fsyncs the parent directory, making creations, renames and removals in it durable.
 pub(crate) fn sync_folder_of(path: &Path) -> io::Result<()> {
-    // Other systems do not let a folder be opened, and need no sync of it.
+    // Other platforms cannot open a directory and do not need to sync it.
     if cfg!(unix) {
         let folder = path.parent().filter(|parent| !parent.as_os_str().is_empty());
         File::open(folder.unwrap_or_else(|| Path::new(".")))?.sync_all()?;

@@ -1,4 +1,4 @@
-//! `identity.bin`: the wrapped profile key, and the secrets under it.
+//! `identity.bin`: the wrapped profile key, and the secrets sealed under it.
 //!
 //! ```text
 //! offset  length  field
@@ -24,11 +24,11 @@
 //!    105      32  read key of the contact card's drop
 //! ```
 //!
-//! Integers are big-endian. Sealing is that of [`tortalk_store::vault`]; the
-//! wrapping key is made by Argon2id from the passphrase and its context is
-//! everything in front of the nonce. **With kdf 0 the profile key stands in
-//! clear**: only the file's permissions protect it then. The checksum protects
-//! from nobody. It tells a damaged file from a wrong passphrase.
+//! Integers are big-endian. Sealing uses [`tortalk_store::vault`]. The wrapping key is derived from
+//! the passphrase with Argon2id, and the sealing context is everything before the nonce. **With kdf
+//! 0 the profile key is stored in cleartext**, protected only by the file's permissions. The
+//! checksum gives no protection against an attacker. It only distinguishes a damaged file from a
+//! wrong passphrase.
 
 use tortalk_keys::IdentitySecret;
 use tortalk_model::DeviceId;
@@ -42,7 +42,7 @@ use super::Secrets;
 use super::error::IdentityFault;
 use super::passphrase::{Argon2Cost, Passphrase};
 
-/// The file's name, where the settings name no other.
+/// The default file name.
 pub(crate) const NAME: &str = "identity.bin";
 /// The largest file that is read. Later versions may be longer than this one.
 pub(crate) const BYTES_MAX: usize = 64 * 1024;
@@ -60,13 +60,13 @@ const CHECKSUM: &[u8] = b"tortalk/profile/identity-file\0";
 const PURPOSE_WRAP: &str = "identity.bin/profile-key";
 const PURPOSE_BODY: &str = "identity.bin/secrets";
 
-/// The file's parts, with nothing opened yet.
+/// The parsed file, still encrypted.
 pub(crate) struct IdentityFile {
     wrap: Wrap,
     body: Vec<u8>,
 }
 
-/// How the profile key is protected.
+/// The stored form of the profile key.
 enum Wrap {
     Clear(Zeroizing<[u8; 32]>),
     Sealed { cost: Argon2Cost, salt: [u8; 16], sealed: [u8; WRAPPED_BYTES] },
@@ -104,7 +104,7 @@ impl IdentityFile {
         Self { wrap: Wrap::new(key, protection, entropy), body }
     }
 
-    /// Other secrets under the same passphrase.
+    /// Replaces the secrets, keeping the passphrase.
     pub(crate) fn with_secrets(
         self,
         key: &ProfileKey,
@@ -126,10 +126,10 @@ impl IdentityFile {
         Zeroizing::new(writer.raw(&checksum).into_vec())
     }
 
-    /// Checks what can be checked without a passphrase.
+    /// Parses the file and validates everything that does not need the passphrase.
     pub(crate) fn parse(bytes: &[u8]) -> Result<Self, IdentityFault> {
         if !bytes.starts_with(MAGIC) {
-            // A file that ends within the magic is one of ours, cut off.
+            // A prefix of the magic is a truncated identity file.
             return Err(if MAGIC.starts_with(bytes) {
                 IdentityFault::Damaged
             } else {
@@ -171,7 +171,7 @@ impl IdentityFile {
         Ok(wrap.map(|wrap| Self { wrap, body }))
     }
 
-    /// The profile key and its protection.
+    /// Unwraps the profile key and returns it with its protection.
     pub(crate) fn unlock(
         &self,
         passphrase: Option<&Passphrase>,
@@ -192,7 +192,7 @@ impl IdentityFile {
         }
     }
 
-    /// The secrets under the profile key.
+    /// Decrypts the secrets with the profile key.
     pub(crate) fn secrets(&self, key: &ProfileKey) -> Result<Secrets, IdentityFault> {
         let body = key
             .open(PURPOSE_BODY, &[], &self.body)
@@ -255,7 +255,7 @@ fn seal_secrets(key: &ProfileKey, secrets: &Secrets, entropy: &mut dyn Entropy) 
     key.seal(PURPOSE_BODY, &[], &body, entropy::array(entropy))
 }
 
-/// Everything in front of the nonce.
+/// Encodes everything before the nonce.
 fn header(kdf: u8, cost: Argon2Cost, salt: &[u8; 16]) -> Vec<u8> {
     let [memory, passes, lanes] = cost.parts();
     Writer::new()
@@ -269,7 +269,7 @@ fn header(kdf: u8, cost: Argon2Cost, salt: &[u8; 16]) -> Vec<u8> {
         .into_vec()
 }
 
-/// A layout error inside a file is damage, wherever it is.
+/// Maps any layout error to a damaged file.
 fn damaged(_: LayoutError) -> IdentityFault {
     IdentityFault::Damaged
 }

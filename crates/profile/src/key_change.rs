@@ -114,7 +114,7 @@ impl Profile {
         }
     }
 
-    /// The protection that the identity file has now.
+    /// Returns the identity file's current protection.
     pub(crate) fn protection(&self) -> Protection {
         self.protection.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -253,7 +253,7 @@ fn sync_commit(settings: &Settings) -> Result<(), FileError> {
     files::sync_folder_of(&identity).map_err(|error| FileError::unwritable(&identity, &error))
 }
 
-/// The staged key files and notes, each with whether it opens with `key`.
+/// Returns the staged key files and notes, each with a flag that is true if it opens with `key`.
 fn staged_files(dir: &Path, key: &ProfileKey) -> Result<Vec<(Staged, bool)>, FileError> {
     let mut all = Vec::new();
     for (name, staged) in Staged::in_folder(&dir.join(key_files::FOLDER), key_files::is_ours)? {

@@ -1,4 +1,4 @@
-//! What is erased when its time is over: seeds and retired mailboxes.
+//! Erases expired sealing seeds and retired mailboxes.
 
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{KeyId, MailboxKey, Now};
@@ -8,14 +8,14 @@ use super::files::FileError;
 use super::sealing::StoredKey;
 use super::{EraseError, KeySet};
 
-/// Where the erasing of a profile stands.
+/// A profile's key expiry state.
 #[derive(Debug, Default)]
 pub(crate) struct Erasing {
     pub(crate) due: Due,
     pub(crate) rest: Rest,
 }
 
-/// Whether files are left that are no keys any more.
+/// Indicates if discarded key files remain to be erased.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Rest {
     #[default]
@@ -27,16 +27,16 @@ pub(crate) enum Rest {
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 #[must_use = "the state machine keeps using the erased keys until it is given a new keyring"]
 pub struct Erased {
-    /// Sealing keys that are no more.
+    /// The erased sealing keys.
     pub keys: Vec<KeyId>,
-    /// Mailboxes that are not used any more.
+    /// The erased mailboxes.
     pub mailboxes: Vec<MailboxKey>,
-    /// What stood in the way of more; it is tried again at the next look.
+    /// The first error, if any. The next check retries.
     pub trouble: Option<FileError>,
 }
 
 impl Erased {
-    /// Whether the secrets are what they were before.
+    /// Returns true if nothing was erased.
     pub const fn is_nothing(&self) -> bool {
         self.keys.is_empty() && self.mailboxes.is_empty()
     }
@@ -62,7 +62,7 @@ impl KeySet {
             self.erasing.rest = Rest::Nothing;
         }
         self.erasing.due.look(&self.sealing, now);
-        // First on the disk, so that a start after a crash goes on at once.
+        // Persist first, so that erasure resumes immediately after a crash.
         // req: SEA-49
         erased.note(self.note_due(Note::InTime, entropy));
 
@@ -82,10 +82,11 @@ impl KeySet {
         erased
     }
 
-    /// Writes down the running time that has counted so far; for the end of a run.
+    /// Persists the accumulated uptime. Call this at shutdown.
     ///
     /// # Errors
-    /// When it cannot be written: then up to an hour counts again.
+    ///
+    /// If it cannot be written. Up to an hour is then lost from the counters.
     pub fn note_running_time(
         &mut self,
         now: Now,
@@ -103,8 +104,8 @@ impl KeySet {
     }
 }
 
-/// Erases the files of those that are over. One whose file is marked is gone from
-/// memory too; one whose file cannot be marked stays as it is.
+/// Erases the files of expired keys and returns those keys. A key is removed from memory once its
+/// file is marked, and is kept if marking fails.
 fn erase_each<K>(
     all: &mut Vec<K>,
     is_over: impl Fn(&K) -> bool,

@@ -6,27 +6,26 @@
 //!      8       2  version    1
 //!     10       …  sealed     nonce 24, ciphertext, tag 16, to the end of the file
 //!
-//! opened, of a mailbox              opened, of a sealing key
+//! plaintext: mailbox                plaintext: sealing key
 //!      0   1  layout 1                   0   1  layout 1
-//!      1  32  Ed25519 seed               1   8  number, rising with each key made
+//!      1  32  Ed25519 seed               1   8  sequence number
 //!                                        9   8  not_before, unix ms
-//! of the mailbox for contacts,          17   8  not_after, unix ms
-//! when it was renewed                   25  32  seed
+//! contact mailbox                       17   8  not_after, unix ms
+//! after a renewal                       25  32  seed
 //!      0   1  layout 2
-//!      1  32  Ed25519 seed           of the counts of due seeds
+//!      1  32  Ed25519 seed           counters of due seeds
 //!     33  32  deposit key                0   1  layout 1
-//!     65  32  read key                   1   2  count, then as often
+//!     65  32  read key                   1   2  count, then per seed:
 //!                                             8  key id
-//! of a retired mailbox                        8  running time, ms
+//! retired mailbox                             8  uptime, ms
 //!      0   1  layout 1
 //!      1  32  Ed25519 seed
 //!     33   8  until, unix ms
 //! ```
 //!
-//! Integers are big-endian. The context of the sealing is the file's name, so
-//! that no file opens under another's name. A mailbox for contacts of layout 1
-//! goes with the deposit key and the read key in `identity.bin`, which are the
-//! first ones.
+//! Integers are big-endian. The sealing context is the file's name, so no file opens under another
+//! name. A contact mailbox with layout 1 uses the initial deposit key and read key from
+//! `identity.bin`.
 
 use core::time::Duration;
 use std::path::{Path, PathBuf};
@@ -50,8 +49,8 @@ use super::staging::Staged;
 
 pub(crate) const INTRO: &str = "intro.mailbox";
 pub(crate) const CONTACT: &str = "contact.mailbox";
-/// In place of the one for strangers and its read key, once they were renewed. That file stays:
-/// by it a profile knows where it lies.
+/// Supersedes the intro mailbox and its read key after a renewal. The intro file is kept, because
+/// it identifies the profile's location.
 const ADDRESS: &str = "address.mailbox";
 pub(crate) const FOLDER: &str = "keys";
 const DUE: &str = "seeds.due";
@@ -62,7 +61,8 @@ pub(crate) const KEY_CHANGE_DUE: &str = "key-change.due";
 
 const MAGIC: &[u8; 8] = b"torTkey\0";
 const VERSION: u16 = 1;
-/// Of seeds: earlier versions of torTalk would publish them in the wrong cards.
+/// The version of seed files. Earlier torTalk versions must reject them, or they would publish the
+/// keys in the wrong cards.
 const VERSION_OF_SEEDS: u16 = 2;
 pub(crate) const LAYOUT: u8 = 1;
 const LAYOUT_RENEWED: u8 = 2;
@@ -83,12 +83,12 @@ pub(crate) fn is_ours(name: &str) -> bool {
         || files::is_hex_between(name, RETIRED_START, RETIRED_END)
 }
 
-/// The folder `keys/` of one profile.
+/// The `keys/` directory of one profile.
 pub(crate) struct KeyFiles {
     store: Arc<dyn KeyStore>,
 }
 
-/// What is wrong with the bytes of a key's file.
+/// An error decoding a key file.
 pub(crate) enum Fault {
     Newer,
     Damaged,
@@ -137,7 +137,7 @@ impl KeyFiles {
         self.write(name, &plaintext, key, entropy)
     }
 
-    /// The mailbox for strangers and the read key of its drop, where they were renewed.
+    /// Reads the renewed intro mailbox and the read key of its drop, if any.
     pub(crate) fn read_address(&self, key: &ProfileKey) -> Result<Option<AddressKeys>, OpenError> {
         self.read_if_there(ADDRESS, |bytes| {
             let plaintext = open(bytes, ADDRESS, key)?;
@@ -160,8 +160,8 @@ impl KeyFiles {
         self.write(ADDRESS, &plaintext, key, entropy)
     }
 
-    /// The secrets for contacts; `first` are those that a mailbox goes with that
-    /// was never renewed.
+    /// Reads the contact secrets. `first` holds the initial deposit and read keys, which apply if
+    /// the mailbox was never renewed.
     pub(crate) fn read_contact(
         &self,
         key: &ProfileKey,
@@ -174,8 +174,7 @@ impl KeyFiles {
         read_contact(&bytes, key, first).map_err(|fault| fault.at(path, Replaceable::No))
     }
 
-    /// Puts renewed secrets in the place of those that are there, and overwrites
-    /// what the old file leaves on the disk.
+    /// Replaces the contact secrets and overwrites the old file's contents.
     pub(crate) fn replace_contact(
         &self,
         keys: &ContactKeys,
@@ -193,7 +192,7 @@ impl KeyFiles {
         self.store.replace_and_wipe(CONTACT, &encode(VERSION, CONTACT, &plaintext, key, entropy))
     }
 
-    /// The mailboxes that were replaced, in the order of their ends.
+    /// Reads the retired mailboxes, sorted by expiry.
     pub(crate) fn read_retired(&self, key: &ProfileKey) -> Result<Vec<Retired>, OpenError> {
         let mut all = self
             .read_all((RETIRED_START, RETIRED_END), |bytes, name| read_retired(bytes, name, key))?;
@@ -212,15 +211,14 @@ impl KeyFiles {
         let plaintext = Zeroizing::new(
             Writer::with_capacity(64).u8(LAYOUT).raw(mailbox.seed()).u64(until.0).into_vec(),
         );
-        // A name that was never used, and that says nothing.
+        // Use a fresh random name that reveals nothing.
         let id = KeyId::from_bytes(entropy::array(entropy));
         let name = format!("{RETIRED_START}{id}{RETIRED_END}");
         self.write(&name, &plaintext, key, entropy)?;
         Ok(name)
     }
 
-    /// The sealing keys, in the order in which they were made. A folder without
-    /// any is no error: seeds are not in backups.
+    /// Reads the sealing keys in creation order. There may be none, because backups exclude seeds.
     pub(crate) fn read_sealing(&self, key: &ProfileKey) -> Result<Vec<StoredKey>, OpenError> {
         let mut keys =
             self.read_all((SEED_START, SEED_END), |bytes, name| read_sealing(bytes, name, key))?;
@@ -228,7 +226,7 @@ impl KeyFiles {
         Ok(keys)
     }
 
-    /// Every key whose file's name starts and ends so.
+    /// Reads every key whose file name has this prefix and suffix.
     fn read_all<K>(
         &self,
         (start, end): (&str, &str),
@@ -288,8 +286,8 @@ impl KeyFiles {
         Staged::of(&self.path(name)).write(&encode(VERSION, name, plaintext, key, entropy))
     }
 
-    /// The counts of due seeds. A file that is of no use means that nothing was
-    /// counted yet: seeds live longer by that, and none is lost.
+    /// Reads the counters of due seeds. An unusable file resets them, which delays erasure and
+    /// loses no seed.
     pub(crate) fn read_due(&self, key: &ProfileKey) -> Counts {
         let Ok(Some(bytes)) = self.store.read(DUE, BYTES_MAX) else {
             return Counts::new();
@@ -323,7 +321,7 @@ impl KeyFiles {
         self.erase(&seed_name(key_id))
     }
 
-    /// Goes on with erasing that was interrupted.
+    /// Resumes interrupted erasures.
     pub(crate) fn finish_erasing(&self) -> Result<(), FileError> {
         self.store.finish_erasing()
     }
@@ -348,7 +346,7 @@ impl KeyFiles {
         self.write_as(VERSION_OF_SEEDS, &name, &plaintext, key, entropy)
     }
 
-    /// A key that a profile may do without, if it has it.
+    /// Reads an optional key file.
     pub(crate) fn read_if_there<K>(
         &self,
         name: &str,
@@ -395,7 +393,7 @@ fn seal(name: &str, plaintext: &[u8], key: &ProfileKey, entropy: &mut dyn Entrop
     key.seal(PURPOSE, name.as_bytes(), plaintext, entropy::array(entropy))
 }
 
-/// Whether a profile works without a key.
+/// Indicates if a profile works without a key.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Replaceable {
     Yes,
@@ -472,7 +470,7 @@ fn read_sealing(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<StoredKey,
     let not_before = UnixMillis(reader.u64("not_before")?);
     let not_after = UnixMillis(reader.u64("not_after")?);
     let seed = Zeroizing::new(reader.array("seed")?);
-    // Of the first version there was one kind.
+    // Version 1 files have no kind byte.
     let published = if reader.rest().is_empty() { 0 } else { reader.u8("published")? };
     let published = KINDS.get(usize::from(published)).copied().ok_or(Fault::Damaged)?;
     reader.finish()?;
@@ -512,7 +510,7 @@ pub(crate) fn layout(plaintext: &[u8]) -> Result<Reader<'_>, Fault> {
     Ok(reader)
 }
 
-/// Where sealing keys are published, by the number in their files.
+/// The kinds of sealing keys, indexed by the number in their files.
 const KINDS: [Published; 4] =
     [Published::ToAll, Published::ToStrangers, Published::ToContacts, Published::ToContactsForDays];
 

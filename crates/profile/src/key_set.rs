@@ -34,15 +34,15 @@ pub struct KeySet {
     pub(crate) erasing: Erasing,
 }
 
-/// What `identity.bin` holds under the profile key.
+/// The secrets that `identity.bin` holds under the profile key.
 pub(crate) struct Secrets {
     pub(crate) identity: IdentitySecret,
     pub(crate) device_id: DeviceId,
-    /// The first one; a renewed one is in `contact.mailbox`.
+    /// The initial key. A renewed one is in `contact.mailbox`.
     pub(crate) deposit_key: Zeroizing<[u8; 32]>,
-    /// The first one; a renewed one is in `address.mailbox`.
+    /// The initial key. A renewed one is in `address.mailbox`.
     pub(crate) intro_read_key: Zeroizing<[u8; 32]>,
-    /// The first one; a renewed one is in `contact.mailbox`.
+    /// The initial key. A renewed one is in `contact.mailbox`.
     pub(crate) contact_read_key: Zeroizing<[u8; 32]>,
 }
 
@@ -93,10 +93,10 @@ impl KeySet {
         &self.key
     }
 
-    /// The secrets as the machine takes them. `store_id` is the database's.
+    /// Builds the keyring for the state machine. `store_id` is the database's id.
     ///
-    /// It is built anew at each call: after a rotation the machine gets another.
-    /// Costs about 100 µs per sealing key.
+    /// Each call builds a new one, so call it again after a rotation. Costs about 100 µs per
+    /// sealing key.
     pub fn keyring(&self, store_id: StoreId) -> Keyring {
         Keyring {
             identity: Arc::new(self.secrets.identity.clone()),
@@ -113,10 +113,11 @@ impl KeySet {
         }
     }
 
-    /// Makes a new sealing key where one is due; see [`sealing`].
+    /// Generates a new sealing key if one is due; see [`sealing`].
     ///
     /// # Errors
-    /// When the new key's file cannot be written. Nothing has changed then.
+    ///
+    /// If the new key's file cannot be written. Nothing changes in that case.
     pub fn rotate_if_due(
         &mut self,
         now: UnixMillis,
@@ -140,25 +141,27 @@ impl KeySet {
         now: UnixMillis,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        // Keys of a removal that fails afterwards are new for nothing.
+        // If a later step fails, the new sealing keys were merely unnecessary.
         sealing::renew_for_contacts(&mut self.sealing, &self.files, &self.key, now, entropy)?;
         self.mailboxes.renew(&self.files, &self.key, now, entropy)
     }
 
-    /// Makes another mailbox and read key for strangers: who has an address of before reaches
-    /// nobody by it. They are on the disk before this returns.
+    /// Replaces the mailbox and read key for strangers, which invalidates earlier addresses. The
+    /// new keys are durable before this returns.
     ///
     /// # Errors
-    /// When their file cannot be written. The old ones go on then.
+    ///
+    /// If their file cannot be written. The old keys stay in use.
     pub fn renew_address(&mut self, entropy: &mut dyn Entropy) -> Result<(), FileError> {
         self.mailboxes.renew_address(&self.files, &self.key, entropy)
     }
 
-    /// The keys of its onion service and for those of contacts. The first call makes them;
-    /// they are on the disk before it returns.
+    /// Returns the keys for our onion service and for accessing those of contacts. The first call
+    /// generates them and writes them durably.
     ///
     /// # Errors
-    /// When their file cannot be written.
+    ///
+    /// If their file cannot be written.
     pub fn onion_keys(&mut self, entropy: &mut dyn Entropy) -> Result<&OnionKeys, FileError> {
         let keys = match self.onion.take() {
             Some(keys) => keys,
@@ -240,7 +243,7 @@ impl KeySet {
     /// Erases the remains of an interrupted renewal or erasure.
     pub(crate) fn remove_leftovers(&mut self) {
         for double in self.mailboxes.take_doubles() {
-            // One that stays is a double again at the next start.
+            // If this fails, the next start finds the duplicate again.
             let _stays = self.files.erase(&double.file);
         }
         if let Err(error) = self.files.finish_erasing() {

@@ -104,14 +104,14 @@ pub use recovery::{NextPerson, generate_code};
 pub use repair::{RepairError, Salvage};
 pub use tortalk_store::{Count, Salvaged};
 
-/// The name of the socket in the profile's folder.
+/// The socket's file name in the profile directory.
 pub const SOCKET_FILE: &str = "control.sock";
-/// The database, where the settings name no other place.
+/// The database's default file name.
 const STORE_FILE: &str = "store.sqlite";
-/// Where `create` notes that it is at work.
+/// The marker file that exists while `create` is running.
 const CREATING_FILE: &str = "creating";
 
-/// An opened profile. The folder is locked until this is dropped.
+/// An open profile. The directory is locked until this is dropped.
 pub struct Profile {
     dir: PathBuf,
     settings: Settings,
@@ -123,14 +123,15 @@ pub struct Profile {
 
 /// Opens the profile in `dir`.
 ///
-/// A passphrase that is given and not needed is ignored. What is there is not
-/// changed, whatever the outcome: leftovers of an interrupted write are removed
-/// after everything was read. Only an interrupted change of the profile key
-/// ([`Profile::replace_passphrase`]) or of the identity ([`Profile::go_on_as`]) is finished first.
+/// An unneeded passphrase is ignored. Existing data is never modified, whatever the outcome, and
+/// leftovers of an interrupted write are removed only after everything has been read. The exception
+/// is an interrupted change of the profile key ([`Profile::replace_passphrase`]) or of the identity
+/// ([`Profile::go_on_as`]), which is finished first.
 ///
 /// # Errors
-/// The first of: no folder or no profile in it, in use, settings, identity,
-/// passphrase, keys.
+///
+/// The first failing check, in this order: directory or profile missing, in use, settings,
+/// identity, passphrase, keys.
 pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, OpenError> {
     if !is_profile_or_remains(dir) {
         return Err(OpenError::NotThere { dir: dir.to_owned() });
@@ -151,7 +152,7 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     let was_committed = key_change::install_files(dir, &settings, &key)?;
     let secrets = match Moving::read(&keys, &key)? {
         Some(moving) => {
-            // Released versions began a move without changing the profile key.
+            // Released versions started an identity rotation without changing the profile key.
             if !was_committed {
                 key_change::mark_due(&keys, &key, &mut OsEntropy)?;
             }
@@ -171,25 +172,28 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     Ok(profile)
 }
 
-/// Whether there is a profile in `dir`, whole or damaged.
+/// Returns true if `dir` contains a profile, intact or damaged.
 pub fn exists(dir: &Path) -> bool {
     dir.join(identity_file::NAME).exists()
         || Settings::load(&dir.join(SETTINGS_FILE))
             .is_ok_and(|settings| settings.identity.path.exists())
 }
 
-/// Whether the profile in `dir` opens with a passphrase only. Reads and does nothing
-/// else: the profile may be in use.
+/// Returns true if the profile in `dir` requires a passphrase. Read-only, so the profile may be in
+/// use.
 ///
 /// # Errors
-/// The first of: settings, identity.
+///
+/// The first failing check: settings, then identity.
 pub fn needs_passphrase(dir: &Path) -> Result<bool, OpenError> {
     Ok(!opens_with(dir, None)?)
 }
 
-/// Whether `passphrase` unlocks the profile in `dir`. Only reads, so the profile may be in use.
+/// Returns true if `passphrase` unlocks the profile in `dir`. Read-only, so the profile may be in
+/// use.
 ///
 /// # Errors
+///
 /// As [`needs_passphrase`].
 pub fn opens_with(dir: &Path, passphrase: Option<&Passphrase>) -> Result<bool, OpenError> {
     let path = Settings::load(&dir.join(SETTINGS_FILE))?.identity.path;
@@ -218,11 +222,10 @@ pub fn change_passphrase(
     open(dir, old)?.replace_passphrase(new, Argon2Cost::DEFAULT, entropy, &mut |_| {})
 }
 
-/// The platform's own folder for the profile called `name`, such as
+/// Returns the platform's default directory for the profile `name`, such as
 /// `~/.local/share/torTalk/alice`.
 ///
-/// `None` when the system names no home folder, or when `name` is not one plain
-/// folder name.
+/// Returns `None` if there is no home directory, or if `name` is not a single plain path component.
 pub fn default_dir(name: &str) -> Option<PathBuf> {
     let plain = !name.is_empty()
         && !name.starts_with('.')
@@ -236,7 +239,7 @@ pub fn default_dir(name: &str) -> Option<PathBuf> {
 }
 
 impl Profile {
-    /// The folder.
+    /// Returns the profile directory.
     pub fn dir(&self) -> &Path {
         &self.dir
     }
@@ -246,18 +249,18 @@ impl Profile {
         &self.settings
     }
 
-    /// What everything secret in the profile is sealed under.
+    /// Returns the key that seals all secrets in the profile.
     pub const fn key(&self) -> &ProfileKey {
         &self.keys.key
     }
 
-    /// The database's file.
+    /// Returns the database's path.
     pub fn store_path(&self) -> &Path {
         &self.settings.storage.path
     }
 
-    /// Where the profile lies, for [`tortalk_store::Store::put_place`]: another one after
-    /// it was copied or put back. `None` where the system does not tell.
+    /// Returns a fingerprint of the profile's location for [`tortalk_store::Store::put_place`]. It
+    /// changes when the profile is copied or restored. `None` if the OS does not provide one.
     pub fn place(&self) -> Option<Vec<u8>> {
         location::of(&self.keys.files.path(key_files::INTRO), self.store_path())
     }
@@ -272,10 +275,11 @@ impl Profile {
         &mut self.keys
     }
 
-    /// Keeps a note of a program's own, in place of the one that had its name. It is on
-    /// the disk before this returns. An empty one is forgotten.
+    /// Durably stores a client-defined note, replacing any with the same name. An empty note is
+    /// deleted.
     ///
     /// # Errors
+    ///
     /// See [`NoteError`]. A damaged note can be replaced.
     pub fn keep_note(
         &self,
@@ -286,9 +290,10 @@ impl Profile {
         Notes::in_profile(&self.dir).write(name, note, self.key(), entropy)
     }
 
-    /// The note of this name; `None` where none is kept.
+    /// Returns the note with this name, if any.
     ///
     /// # Errors
+    ///
     /// See [`NoteError`].
     pub fn note(&self, name: &str) -> Result<Option<String>, NoteError> {
         Notes::in_profile(&self.dir).read(name, self.key())
@@ -296,21 +301,21 @@ impl Profile {
 }
 
 impl fmt::Debug for Profile {
-    /// The folder only.
+    /// Prints only the directory.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Profile({})", self.dir.display())
     }
 }
 
-/// Whether it is worth to look further: a folder of something else, or one with
-/// nothing but settings, is left without even a lock's file in it.
+/// Returns true if `dir` contains any trace of a profile. An unrelated directory, or one with only
+/// settings, must not even get a lock file.
 fn is_profile_or_remains(dir: &Path) -> bool {
     [identity_file::NAME, key_files::FOLDER, CREATING_FILE]
         .iter()
         .any(|name| dir.join(name).exists())
 }
 
-/// What is wrong with a folder that has no identity.
+/// Returns the error for a directory without an identity.
 fn without_identity(dir: &Path, settings: &Settings) -> OpenError {
     if dir.join(CREATING_FILE).exists() {
         OpenError::Unfinished { dir: dir.to_owned() }

@@ -1,14 +1,13 @@
-//! Where a profile lies, as its file system tells: by that a copy is known.
+//! Fingerprints a profile's location in the file system, to detect copies.
 //!
-//! Whoever copies files makes new ones or writes into those that are there. The system
-//! notes the time of both, and lets no program set what it noted. Taken are the last
-//! change of a key's file that is never written again, and the making of the database,
-//! which some programs replace alone. Numbers of files are not taken: some systems give
-//! out others each time a disk is connected.
+//! Copying creates new files or overwrites existing ones. The OS timestamps both, and programs
+//! cannot set those timestamps. The fingerprint combines the ctime of a key file that is never
+//! rewritten with the creation time of the database, because some programs replace only the
+//! database. Inode numbers are not used, since some systems reassign them on every mount.
 //!
-//! A profile that is moved on one disk stays the same. Other rights for its files look
-//! like a copy, and the picture of a whole disk that is put back does not: what follows
-//! does no harm, and contacts and relays tell of the other.
+//! Moving a profile within a disk keeps the fingerprint. Changing its permissions gives a harmless
+//! false positive. Restoring a whole disk image goes undetected here, but contacts and relays
+//! reveal it.
 
 use std::io;
 use std::path::Path;
@@ -16,8 +15,7 @@ use std::path::Path;
 #[cfg(unix)]
 use tortalk_model::bytes::Writer;
 
-/// The place of a profile in bytes that say nothing else; `None` where the system does
-/// not tell.
+/// Returns the opaque location fingerprint, or `None` if the OS does not provide one.
 pub(crate) fn of(marker: &Path, store: &Path) -> Option<Vec<u8>> {
     told_by(marker, store).ok()
 }
@@ -29,7 +27,7 @@ fn told_by(marker: &Path, store: &Path) -> io::Result<Vec<u8>> {
 
     let marker = std::fs::metadata(marker)?;
     let changed = [marker.ctime(), marker.ctime_nsec()].map(i64::cast_unsigned);
-    // Not every file system knows.
+    // Not every file system records the creation time.
     let made = std::fs::metadata(store)?.created().ok();
     let made = made.and_then(|made| made.duration_since(UNIX_EPOCH).ok()).unwrap_or_default();
     let writer = Writer::with_capacity(32).u64(changed[0]).u64(changed[1]);

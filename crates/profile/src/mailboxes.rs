@@ -1,8 +1,8 @@
-//! The mailbox keys, and how contacts get other ones.
+//! Mailbox keys and their renewal.
 //!
-//! Who is removed from the contacts knows the mailbox, the deposit key and the
-//! read key of the contact card. New ones shut them out. What the others sealed
-//! by an older card still comes for the old mailbox, so that is used for a while.
+//! A removed contact knows the mailbox, deposit key and read key from the contact card, so new ones
+//! are needed to shut them out. Other contacts may still seal to the old mailbox using an older
+//! card, so it stays in use for a while.
 
 use tortalk_keys::MailboxSecret;
 use tortalk_mesh::RetiredMailbox;
@@ -15,29 +15,29 @@ use zeroize::Zeroizing;
 use super::files::FileError;
 use super::key_files::KeyFiles;
 
-/// What the mailbox files hold.
+/// The contents of the mailbox files.
 pub(crate) struct Mailboxes {
     pub(crate) address: AddressKeys,
     pub(crate) contact: ContactKeys,
-    /// Those that were for contacts, in the order of their ends.
+    /// Former contact mailboxes, sorted by expiry.
     pub(crate) retired: Vec<Retired>,
 }
 
-/// What an address leads to.
+/// The keys behind an address.
 pub(crate) struct AddressKeys {
     /// For strangers.
     pub(crate) mailbox: MailboxSecret,
     pub(crate) read_key: Zeroizing<[u8; 32]>,
 }
 
-/// What only contacts are given the use of.
+/// The keys that only contacts may use.
 pub(crate) struct ContactKeys {
     pub(crate) mailbox: MailboxSecret,
     pub(crate) deposit_key: Zeroizing<[u8; 32]>,
     pub(crate) read_key: Zeroizing<[u8; 32]>,
 }
 
-/// A mailbox that was for contacts.
+/// A former contact mailbox.
 pub(crate) struct Retired {
     pub(crate) mailbox: MailboxSecret,
     pub(crate) until: UnixMillis,
@@ -46,7 +46,7 @@ pub(crate) struct Retired {
 }
 
 impl Mailboxes {
-    /// Makes another mailbox for strangers, with another read key, first on the disk.
+    /// Generates a new intro mailbox and read key, writing them to disk first.
     pub(crate) fn renew_address(
         &mut self,
         files: &KeyFiles,
@@ -60,11 +60,10 @@ impl Mailboxes {
         Ok(())
     }
 
-    /// Makes new secrets for contacts, first on the disk.
+    /// Generates new contact secrets, writing them to disk first.
     ///
-    /// The old mailbox gets a file of its own before the new one takes its place:
-    /// a crash between the two leaves both files with one key, and
-    /// [`Mailboxes::take_doubles`] takes the former for what it is.
+    /// The old mailbox is written to its own file before it is replaced. A crash in between leaves
+    /// the same key in both files, and [`Mailboxes::take_doubles`] discards the retired copy.
     pub(crate) fn renew(
         &mut self,
         files: &KeyFiles,
@@ -79,8 +78,7 @@ impl Mailboxes {
             read_key: Zeroizing::new(entropy::array(entropy)),
         };
         let file = files.write_retired(&self.contact.mailbox, until, key, entropy)?;
-        // When this fails the other file stays: nobody knows which key the next
-        // start will find.
+        // If this fails, keep the retired file, because the next start may find either key.
         files.replace_contact(&renewed, key, entropy)?;
         let old = core::mem::replace(&mut self.contact, renewed);
         self.retired.push(Retired { mailbox: old.mailbox, until, file });
@@ -88,8 +86,8 @@ impl Mailboxes {
         Ok(())
     }
 
-    /// Takes out what a renewal left that was not finished: the mailbox that is
-    /// in use, and all but the last file of one that is not.
+    /// Removes and returns the duplicates left by an unfinished renewal: copies of the current
+    /// mailbox, and all but the last file of a retired one.
     pub(crate) fn take_doubles(&mut self) -> Vec<Retired> {
         let mut doubles = Vec::new();
         let mut at = 0;
@@ -105,7 +103,7 @@ impl Mailboxes {
         doubles
     }
 
-    /// The retired ones as the machine takes them.
+    /// Returns the retired mailboxes in the state machine's format.
     pub(crate) fn retired(&self) -> Vec<RetiredMailbox> {
         let retired = self.retired.iter().map(|retired| RetiredMailbox {
             secret: retired.mailbox.clone(),

@@ -1,4 +1,4 @@
-//! The files in `notes/`: what programs keep for themselves, such as drafts.
+//! The files in `notes/`: client-defined data, such as drafts.
 //!
 //! ```text
 //! offset  length  field
@@ -6,18 +6,18 @@
 //!      8       2  version    2
 //!     10       …  sealed     nonce 24, ciphertext, tag 16, to the end of the file
 //!
-//! opened, of a note                  opened, of a wrapped note
+//! plaintext: note                    plaintext: wrapped note
 //!      0    1  kind 1                     0    1  kind 2
 //!      1  2+n  name                       1   32  an earlier profile key
 //!           …  text, UTF-8               33    …  a note file sealed under that key
 //! ```
 //!
-//! Integers are big-endian. A file is named after a keyed hash of the note's name, because
-//! the name of a draft may say who it is for. A key change keeps file names, so a note that
-//! is not under its hash is searched for; its next write renames it.
+//! Integers are big-endian. A file is named after a keyed hash of the note's name, because a
+//! draft's name may reveal its recipient. A key change keeps file names, so a note that is not
+//! under its hash is searched for, and its next write renames it.
 //!
-//! In version 1 the sealed bytes are the text alone, with the name as associated data. Such
-//! a note cannot be opened without knowing its name, so a key change wraps it instead.
+//! In version 1 the sealed bytes are only the text, with the name as associated data. Such a note
+//! cannot be opened without knowing its name, so a key change wraps it instead.
 
 use std::fs::{self, OpenOptions};
 use std::path::{Path, PathBuf};
@@ -33,7 +33,7 @@ use super::key_files::Fault;
 use super::secure_delete;
 use super::staging::Staged;
 
-/// Notes of one profile.
+/// Maximum notes per profile.
 const NOTES_MAX: usize = 64;
 /// The longest note, in bytes.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
@@ -52,11 +52,11 @@ const KIND_WRAPPED: u8 = 2;
 const PURPOSE: &str = "notes";
 const PURPOSE_VERSION_2: &str = "notes/2";
 
-/// Why a note was not kept or cannot be given. What was there is as it was.
+/// An error writing or reading a note. The stored note is unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NoteError {
-    /// The name is none.
+    /// The name is invalid.
     #[error(
         "invalid note name: use 1 to {NAME_BYTES_MAX} characters from a to z, digits, `.`, `_` and \
          `-`"
@@ -65,13 +65,13 @@ pub enum NoteError {
     /// The note is over the limit.
     #[error("the note is too long ({bytes} bytes, limit {NOTE_BYTES_MAX}): shorten it")]
     TooLong {
-        /// How long it is.
+        /// The note's length.
         bytes: usize,
     },
-    /// There is no room for another one.
+    /// The maximum number of notes is reached.
     #[error("too many notes (limit {NOTES_MAX}): clear one that you do not need")]
     TooMany,
-    /// The file was changed, or is another profile's.
+    /// The file was modified or belongs to another profile.
     #[error("{}: this note is damaged: save it again, or restore it from a backup", path.display())]
     Damaged {
         /// The file.
@@ -88,7 +88,7 @@ pub enum NoteError {
     File(#[from] FileError),
 }
 
-/// The folder `notes/` of one profile; it is made with the first note.
+/// The `notes/` directory of one profile, created with the first note.
 #[derive(Debug, Clone)]
 pub(crate) struct Notes {
     folder: PathBuf,
@@ -103,7 +103,7 @@ impl Notes {
         &self.folder
     }
 
-    /// The note of this name; `None` where none is kept.
+    /// Returns the note with this name, if any.
     pub(crate) fn read(&self, name: &str, key: &ProfileKey) -> Result<Option<String>, NoteError> {
         let path = self.find(name, key)?;
         let Some(bytes) = files::read(&path, FILE_BYTES_MAX)? else { return Ok(None) };
@@ -114,8 +114,7 @@ impl Notes {
         }
     }
 
-    /// Puts a note in the place of the one that was there, and overwrites what that
-    /// leaves on the disk. An empty one is forgotten.
+    /// Replaces a note and overwrites the old file's contents. An empty note is deleted.
     pub(crate) fn write(
         &self,
         name: &str,
@@ -138,7 +137,8 @@ impl Notes {
         let writer = Writer::with_capacity(FILE_BYTES_MAX).u8(KIND_NOTE).bytes16(name.as_bytes());
         let plaintext = Zeroizing::new(writer.raw(note.as_bytes()).into_vec());
         files::replace(&path, &encode(&plaintext, key, entropy))?;
-        // It has no name any more, so a crash now leaves its bytes to the system.
+        // The old file is already unlinked, so a crash now would free its blocks without
+        // overwriting them.
         if let Ok(old) = old
             && let Err(error) = secure_delete::overwrite(&old)
         {
@@ -177,7 +177,7 @@ impl Notes {
         Ok(())
     }
 
-    /// Goes on with erasing that was interrupted. What stays is tried at the next start.
+    /// Resumes interrupted erasures. Failures are retried at the next start.
     pub(crate) fn finish_erasing(&self) {
         if let Err(error) = secure_delete::finish(&self.folder, is_ours) {
             tracing::warn!("{error}");

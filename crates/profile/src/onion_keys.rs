@@ -1,11 +1,11 @@
-//! The keys with which a node has an onion service, and opens those of its contacts
-//! (spec/tor.md, section 7).
+//! The keys for a node's onion service and for accessing those of its contacts (spec/tor.md,
+//! section 7).
 //!
-//! They are made when they are first needed: most profiles never use Tor. Removing a contact
-//! changes neither (TOR-44).
+//! They are generated lazily, because most profiles never use Tor. Removing a contact changes
+//! neither (TOR-44).
 //!
 //! ```text
-//! opened, of onion.keys
+//! plaintext of onion.keys
 //!      0   1  layout 1
 //!      1  32  Ed25519 seed of the service
 //!     33  32  X25519 secret, the client key
@@ -20,22 +20,22 @@ use super::error::OpenError;
 use super::files::FileError;
 use super::key_files::{Fault, KeyFiles, LAYOUT, ONION, layout, open};
 
-/// Both keys. They go to Tor, and nowhere else.
+/// The onion service key and client key. They are passed only to Tor.
 #[derive(Clone)]
 pub struct OnionKeys {
-    /// The Ed25519 seed that the service's name comes from.
+    /// The Ed25519 seed from which the onion address is derived.
     pub service: Zeroizing<[u8; 32]>,
-    /// The X25519 secret that opens the services of contacts.
+    /// The X25519 secret for client authorisation at contacts' services.
     pub client: Zeroizing<[u8; 32]>,
 }
 
 impl OnionKeys {
-    /// Those of a profile, if it has some already.
+    /// Reads a profile's keys, if it has any.
     pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
         files.read_if_there(ONION, |bytes| read(bytes, key))
     }
 
-    /// New ones, on the disk before this returns.
+    /// Generates new keys and writes them durably.
     pub(crate) fn make(
         files: &KeyFiles,
         key: &ProfileKey,

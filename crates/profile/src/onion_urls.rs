@@ -5,11 +5,12 @@ use tortalk_settings::{RelayUrl, Settings};
 
 use crate::error::MisspeltOnion;
 
-/// Refuses settings with a misspelt onion address: whoever mistypes one would wait for a relay
-/// that cannot be.
+/// Rejects settings with a misspelt onion address, so that the user does not wait for a relay that
+/// cannot exist.
 ///
 /// # Errors
-/// The first of them.
+///
+/// The first misspelt address.
 pub fn check_onions(settings: &Settings) -> Result<(), MisspeltOnion> {
     let is_misspelt = |url: &RelayUrl| {
         url.at.host.ends_with(".onion") && onion_name::to_key(&url.at.host).is_none()

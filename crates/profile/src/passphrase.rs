@@ -1,33 +1,32 @@
-//! What a person types, and how a key is made of it.
+//! Passphrases and key derivation.
 
 use argon2::{Algorithm, Argon2, Params, Version};
 use tortalk_store::vault::ProfileKey;
 use zeroize::Zeroizing;
 
-/// Memory that a file may ask for: 1 GiB.
+/// The maximum memory cost a file may specify: 1 GiB.
 const MEMORY_KIB_MAX: u32 = 1024 * 1024;
-/// Memory with which a guess would cost nothing.
+/// The minimum memory cost, at which guessing is practically free.
 const MEMORY_KIB_MIN: u32 = 8;
-/// Passes that a file may ask for.
+/// Maximum passes a file may specify.
 const PASSES_MAX: u32 = 64;
-/// Lanes that a file may ask for.
+/// Maximum lanes a file may specify.
 const LANES_MAX: u32 = 16;
 
-/// A passphrase. It is wiped when dropped and shows nothing.
+/// A passphrase. Zeroised on drop and never printed.
 ///
-/// Its bytes are taken as they are typed: whoever writes an accent in another
-/// way has another passphrase.
+/// It is not Unicode-normalised, so a differently encoded accent is a different passphrase.
 pub struct Passphrase(Zeroizing<String>);
 
 impl Passphrase {
-    /// `None` for an empty text: that would protect nothing.
+    /// Returns `None` for an empty text, which would protect nothing.
     pub fn new(text: String) -> Option<Self> {
         let text = Zeroizing::new(text);
         (!text.is_empty()).then_some(Self(text))
     }
 }
 
-/// How dear each guess of a passphrase is (Argon2id, RFC 9106).
+/// The cost of one passphrase guess (Argon2id, RFC 9106).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Argon2Cost {
     memory_kib: u32,
@@ -38,12 +37,12 @@ pub struct Argon2Cost {
 impl Argon2Cost {
     /// 128 MiB, 4 passes, 1 lane: about half a second on a slow laptop.
     pub const DEFAULT: Self = Self { memory_kib: 128 * 1024, passes: 4, lanes: 1 };
-    /// The least that a file may name; it holds up no guessing.
+    /// The minimum a file may specify. It does not slow down guessing.
     pub const MIN: Self = Self { memory_kib: MEMORY_KIB_MIN, passes: 1, lanes: 1 };
-    /// What stands in a file without a passphrase.
+    /// The value stored in a file without a passphrase.
     pub(crate) const NONE: Self = Self { memory_kib: 0, passes: 0, lanes: 0 };
 
-    /// A cost from a file, if it is within bounds.
+    /// Returns a cost read from a file, if it is within bounds.
     pub(crate) const fn bounded(memory_kib: u32, passes: u32, lanes: u32) -> Option<Self> {
         let memory = memory_kib <= MEMORY_KIB_MAX && memory_kib >= Self::MIN.memory_kib;
         let passes_hold = passes >= Self::MIN.passes && passes <= PASSES_MAX;
@@ -60,7 +59,7 @@ impl Argon2Cost {
         [self.memory_kib, self.passes, self.lanes]
     }
 
-    /// The key that wraps the profile key.
+    /// Derives the key that wraps the profile key.
     pub(crate) fn wrapping_key(self, passphrase: &Passphrase, salt: &[u8; 16]) -> ProfileKey {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32))
             .expect("costs are bounded when they are made");

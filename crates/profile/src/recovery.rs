@@ -1,27 +1,26 @@
-//! For the day on which the identity is lost or stolen: what of the recovery key is in the
-//! profile, and how a profile goes on with another identity (spec/identity.md, section 7).
+//! Recovery from a lost or stolen identity: the recovery data in the profile, and identity rotation
+//! (spec/identity.md, section 7).
 //!
-//! The code is on paper alone. Here are the hash of its key, and the statements by which this
-//! identity takes the place of earlier ones:
+//! The code exists only on the recovery sheet. The profile holds the hash of its key, and the
+//! statements by which this identity succeeds earlier ones:
 //!
 //! ```text
-//! opened, of recovery.known             opened, of moving.person
+//! plaintext of recovery.known           plaintext of moving.person
 //!      0     1  layout 1                     0     1  layout 1
 //!      1    32  hash of the recovery key     1    32  Ed25519 seed of the new identity
-//!     33     1  count, then as often        33     8  device id
+//!     33     1  count, then that many:      33     8  device id
 //!          193  statement                   41    32  Ed25519 seed of the intro mailbox
-//!          2+n  words for those who knew    73    32  Ed25519 seed of the contact mailbox
+//!          2+n  greeting for contacts of    73    32  Ed25519 seed of the contact mailbox
 //!               an earlier identity        105    32  deposit key
 //!                                          137    32  read key of the intro card's drop
 //!                                          169    32  read key of the contact card's drop
-//!                                          201     …  what recovery.known is to hold
+//!                                          201     …  the new contents of recovery.known
 //! ```
 //!
-//! A move is decided when the key change that stages `moving.person` commits
-//! ([`super::key_change`]), and over when that file is erased. Whoever
-//! opens the profile in between carries it out from the beginning: all of it is in that file,
-//! and each step can be done twice. Contacts are told by the machine, which finds that the
-//! cards in the store are those of somebody else.
+//! A rotation is committed with the key change that stages `moving.person` ([`super::key_change`]),
+//! and is complete when that file is erased. Opening the profile in between replays it from the
+//! start: the file has all the data, and every step is idempotent. The state machine notifies
+//! contacts when it finds that the stored cards belong to another identity.
 
 use std::path::Path;
 
@@ -45,7 +44,7 @@ use super::key_files::{self, Fault, KNOWN, KeyFiles, LAYOUT, MOVING, layout, ope
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::{KeySet, Profile, Secrets};
 
-/// What is known of the recovery key, if the profile has one.
+/// Reads the profile's recovery data, if it has any.
 pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<OwnRecovery, OpenError> {
     let read = |bytes: &[u8]| -> Result<OwnRecovery, Fault> {
         let plaintext = open(bytes, KNOWN, key)?;
@@ -95,15 +94,15 @@ pub fn generate_code(entropy: &mut dyn Entropy) -> Code {
     Code::from_bytes(entropy::array(entropy))
 }
 
-/// Who a profile is to be from now on. Nothing has changed before [`Profile::go_on_as`], so that
-/// somebody can have the sheet for this identity first.
+/// A prepared successor identity. Nothing changes before [`Profile::go_on_as`], so the user can
+/// save its recovery sheet first.
 pub struct NextPerson {
     moving: Moving,
     code: Code,
 }
 
 impl NextPerson {
-    /// Their recovery code.
+    /// Returns the successor's recovery code.
     pub const fn code(&self) -> &Code {
         &self.code
     }
@@ -119,7 +118,7 @@ impl NextPerson {
     }
 }
 
-/// A person to be, whole.
+/// All secrets and recovery data of a successor identity.
 pub(crate) struct Moving {
     secrets: Secrets,
     intro: MailboxSecret,
@@ -128,7 +127,7 @@ pub(crate) struct Moving {
 }
 
 impl Moving {
-    /// Somebody new, who comes after nobody yet.
+    /// Generates a new identity with no predecessor yet.
     fn drawn(entropy: &mut dyn Entropy) -> Self {
         Self {
             secrets: Secrets {
@@ -144,7 +143,7 @@ impl Moving {
         }
     }
 
-    /// The move that was decided and is not over, if there is one.
+    /// Reads the committed but unfinished rotation, if any.
     pub(crate) fn read(files: &KeyFiles, key: &ProfileKey) -> Result<Option<Self>, OpenError> {
         files.read_if_there(MOVING, |bytes| {
             let plaintext = open(bytes, MOVING, key)?;
@@ -168,7 +167,7 @@ impl Moving {
         })
     }
 
-    /// Stages the move under the new profile key.
+    /// Stages the rotation under the new profile key.
     pub(crate) fn stage(
         &self,
         files: &KeyFiles,
@@ -188,8 +187,7 @@ impl Moving {
         files.stage(MOVING, &plaintext, key, entropy)
     }
 
-    /// Puts the new person in the place of the one who was here. Whatever has the old one's
-    /// secrets is erased.
+    /// Installs the new identity and erases all files with the old one's secrets.
     pub(crate) fn carry_out(
         self,
         files: &KeyFiles,
@@ -226,7 +224,7 @@ impl Moving {
     }
 }
 
-/// A recovery code, and by what contacts know it.
+/// Generates a recovery code and the hash by which contacts recognise it.
 fn new_code(entropy: &mut dyn Entropy) -> (Code, RecoveryHash) {
     let code = generate_code(entropy);
     let hash = hash_of(&code.secret().public());
@@ -243,28 +241,29 @@ fn obsolete_files(files: &KeyFiles, key: &ProfileKey) -> Result<Vec<String>, Fil
 }
 
 impl KeySet {
-    /// Whether somebody was given a recovery code for this profile.
+    /// Returns true if a recovery code was issued for this profile.
     pub const fn has_recovery(&self) -> bool {
         self.recovery.hash.is_some()
     }
 
-    /// The address that leads to this person on their own network, and says who they are.
+    /// Returns the short address, which identifies the user and works only on the local network.
     pub fn bare_address(&self) -> String {
         Invite::Bare { identity: self.secrets.identity.public() }.to_text()
     }
 
-    /// Whether this is the code that was given for this profile.
+    /// Returns true if `code` is this profile's recovery code.
     pub fn is_own_code(&self, code: &Code) -> bool {
         self.recovery.hash == Some(hash_of(&code.secret().public()))
     }
 
-    /// Makes a recovery code. It is nowhere but in what this returns: on the disk is the hash
-    /// of its key, before this returns.
+    /// Generates a recovery code. The code exists only in the return value. The hash of its key is
+    /// durable before this returns.
     ///
-    /// Contacts hold to the first that they have seen: another one is of use with later ones.
+    /// Contacts pin the first hash they see, so a replacement code works only with later contacts.
     ///
     /// # Errors
-    /// When the disk does not take it.
+    ///
+    /// If the key file cannot be written.
     pub fn make_recovery(&mut self, entropy: &mut dyn Entropy) -> Result<Code, FileError> {
         let code = generate_code(entropy);
         self.set_recovery(&code, entropy)?;
@@ -288,14 +287,16 @@ impl KeySet {
         Ok(())
     }
 
-    /// Says in all cards that this person takes the place of `earlier`, whose code this is: for
-    /// somebody who has lost everything but the paper. Whether it is the right code shows when
-    /// contacts follow. The next node on the profile says so.
+    /// Declares in all cards that this identity succeeds `earlier`, using that identity's code.
+    /// This is for a user who has lost everything but the recovery sheet. The code cannot be
+    /// checked locally: contacts follow only if it is right. The next node on this profile
+    /// publishes the claim.
     ///
-    /// Where this person has no recovery code it makes one, as [`Self::make_recovery`].
+    /// If this identity has no recovery code, generates one, as [`Self::make_recovery`].
     ///
     /// # Errors
-    /// See [`RecoveryError`]: a person comes after one other only.
+    ///
+    /// See [`RecoveryError`]. An identity can succeed only one other.
     pub fn come_after(
         &mut self,
         earlier: IdentityKey,
@@ -324,12 +325,12 @@ impl KeySet {
         Ok(own)
     }
 
-    /// Makes another identity that takes the place of this one, whose code is given. `greeting` is
-    /// what contacts read whose program does not know of recovery codes. The profile stays as it
-    /// is.
+    /// Prepares a successor for this identity, given its recovery code. `greeting` is shown to
+    /// contacts whose client does not support recovery codes. The profile is unchanged.
     ///
     /// # Errors
-    /// Those of [`RecoveryError`] that are the asker's fault.
+    ///
+    /// The variants of [`RecoveryError`] that are caused by the caller's input.
     pub fn next_person(
         &self,
         code: &Code,
@@ -351,7 +352,7 @@ impl KeySet {
         let statement = Statement::sign(&code.secret(), self.secrets.identity.public(), Some(heir));
         let mut earlier = self.recovery.earlier.clone();
         earlier.push(statement);
-        // Those who have not heard of any of them for so long are asked like by a stranger.
+        // Contacts that missed all retained statements get a request as if from a stranger.
         earlier.drain(..earlier.len().saturating_sub(EARLIER_MAX));
         let greeting = greeting.to_owned();
         moving.known = OwnRecovery { hash: Some(recovery), earlier, end: None, greeting };
@@ -360,17 +361,17 @@ impl KeySet {
 }
 
 impl Profile {
-    /// Goes on with another identity, because somebody else has the key of this one. Mailboxes
-    /// and all other secrets are new; contacts and messages stay, re-encrypted under a new
-    /// profile key. That needs free space for a second copy of the database, which must not
-    /// be open.
+    /// Rotates to a new identity because this one's key is compromised. Mailboxes and all other
+    /// secrets are replaced. Contacts and messages are kept, re-encrypted under a new profile key.
+    /// That needs free space for a second copy of the database, which must not be open.
     ///
-    /// A crash leaves the old person or the new one, and the next [`super::open`] finishes what
-    /// was begun.
+    /// A crash leaves either the old or the new identity, and the next [`super::open`] finishes the
+    /// rotation.
     ///
     /// # Errors
-    /// [`RecoveryError::Unchanged`], or [`RecoveryError::Unfinished`], after which this value
-    /// must be dropped and the profile opened again.
+    ///
+    /// [`RecoveryError::Unchanged`], or [`RecoveryError::Unfinished`], after which this value must
+    /// be dropped and the profile opened again.
     pub fn go_on_as(
         &mut self,
         next: NextPerson,
@@ -400,7 +401,7 @@ impl Profile {
             .map_err(RecoveryError::Unfinished)?;
         let keys = &mut self.keys;
         (keys.secrets, keys.mailboxes, keys.recovery) = (secrets, mailboxes, known);
-        // New ones are made when a node starts.
+        // New keys are generated when a node starts.
         keys.sealing.clear();
         (keys.onion, keys.erasing) = (None, Erasing::default());
         Ok(())

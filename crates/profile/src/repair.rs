@@ -1,11 +1,11 @@
-//! Going on when the database is damaged or gone: with who one is, and with the contacts and
-//! messages that can still be read.
+//! Recovers from a damaged or missing database, keeping the identity and all readable contacts and
+//! messages.
 //!
 //! ```text
-//! store.sqlite              damaged, until a new one is whole
-//! store.sqlite.repaired     the new one, until it takes that place
-//! store.sqlite.reading      at work; removed again
-//! store.sqlite.damaged      what was damaged; nothing of ours ever removes it
+//! store.sqlite              the damaged database, until a new one is complete
+//! store.sqlite.repaired     the new database, until it is moved into place
+//! store.sqlite.reading      a temporary working file
+//! store.sqlite.damaged      the damaged database afterwards; torTalk never removes it
 //! ```
 
 use std::fs;
@@ -22,11 +22,11 @@ use crate::entropy::OsEntropy;
 pub(crate) const REPAIRED_END: &str = ".repaired";
 pub(crate) const READING_END: &str = ".reading";
 
-/// Why a profile was not repaired. What was there is there.
+/// An error repairing a profile. No existing data is lost.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum RepairError {
-    /// A newer torTalk has written the database, or no new one can be made.
+    /// The database was written by a newer torTalk, or a new one cannot be created.
     #[error(transparent)]
     Store(#[from] StoreError),
     /// A file could not be moved.
@@ -34,23 +34,23 @@ pub enum RepairError {
     File(#[from] FileError),
 }
 
-/// A new database, made of what could be read and not yet in its place. It is gone again
-/// when this is dropped.
+/// A new database built from the readable data and not yet installed. Removed on drop.
 #[derive(Debug)]
 #[must_use = "the profile is unchanged until this is adopted"]
 pub struct Salvage<'p> {
     profile: &'p Profile,
-    /// What is in it, and what is not.
+    /// A summary of the recovered and the lost data.
     pub found: Salvaged,
-    /// Where the new one lies.
+    /// The new database's path.
     repaired: PathBuf,
 }
 
 impl Profile {
-    /// Reads what can be read of the database, or of the one that was damaged last where
-    /// there is none. Nothing of the profile is changed.
+    /// Salvages the readable data from the database or, if it is missing, from the most recent
+    /// damaged one. The profile is unchanged.
     ///
     /// # Errors
+    ///
     /// See [`RepairError`].
     pub fn salvage(&self) -> Result<Salvage<'_>, RepairError> {
         let store = self.store_path();
@@ -69,21 +69,22 @@ impl Profile {
             self.key().clone(),
             Box::new(OsEntropy),
         )?;
-        // However sound another file is, there is nothing in this one's place.
+        // An intact backup file does not count, because the database itself is missing.
         salvage.found.is_sound &= source.is_some_and(|source| source == store);
         Ok(salvage)
     }
 }
 
 impl Salvage<'_> {
-    /// Puts the new database in its place, and what is there aside. Gives the name that it
-    /// has now; `None` where there was nothing.
+    /// Installs the new database and moves the existing one aside. Returns the old one's new path,
+    /// or `None` if there was none.
     ///
-    /// After a crash either of the two is in the place, whole, or none is: then the next repair
-    /// reads what was put aside.
+    /// After a crash the path holds one of the two databases intact, or none. In that case the next
+    /// repair reads the one that was moved aside.
     ///
     /// # Errors
-    /// When the disk does not do it.
+    ///
+    /// If a file operation fails.
     pub fn adopt(self) -> Result<Option<PathBuf>, RepairError> {
         let store = self.profile.store_path();
         let failed = |error: &io::Error| FileError::unwritable(store, error);
@@ -91,14 +92,14 @@ impl Salvage<'_> {
         if let Some(aside) = &aside {
             for end in STORE_ENDS {
                 let (from, to) = (with_suffix(store, end), with_suffix(aside, end));
-                // There are disks on which a file has one name only.
+                // Some file systems have no hard links.
                 let kept = fs::hard_link(&from, &to).or_else(|_| fs::rename(&from, &to));
                 kept.or_else(unless_missing).map_err(|error| failed(&error))?;
             }
             files::sync_folder_of(store).map_err(|error| failed(&error))?;
         }
-        // What belongs to the old one would be taken for the new one's. The old one goes before
-        // it: alone it would lack what was written last, and nobody would see that.
+        // SQLite would apply the old auxiliary files to the new database. Remove the main file
+        // first, because without its log it would silently lack the latest writes.
         for end in STORE_ENDS {
             let removed = fs::remove_file(with_suffix(store, end)).or_else(unless_missing);
             removed.map_err(|error| failed(&error))?;
@@ -116,7 +117,7 @@ impl Drop for Salvage<'_> {
     }
 }
 
-/// The names for what was damaged, the first time and later.
+/// Returns the sequence of names for damaged databases.
 fn asides(store: &Path) -> impl Iterator<Item = PathBuf> {
     let further = (2..).map(|count: u32| format!(".damaged-{count}"));
     std::iter::once(".damaged".to_owned()).chain(further).map(|end| with_suffix(store, &end))

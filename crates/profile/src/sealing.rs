@@ -1,10 +1,10 @@
-//! Sealing keys and the clock.
+//! Sealing key rotation.
 //!
-//! Strangers and contacts get different keys, and contacts one more that ends after two days.
-//! Of each kind a new one is due each seven days, or each day, and whenever the newest is not
-//! valid by the clock as it stands now. Nothing is removed here: a clock that was wrong for
-//! a while costs one key too many and loses none. Each seed has a file of its own,
-//! so that erasing one later ([`Profile::erase_if_due`]) touches no other.
+//! Strangers and contacts get different keys, and contacts an additional one that expires after two
+//! days. Each kind is rotated weekly, the short-lived one daily, and whenever the newest key is
+//! invalid by the current clock. Nothing is removed here, so a temporarily wrong clock costs an
+//! extra key and loses none. Each seed has its own file, so erasing one later
+//! ([`Profile::erase_if_due`]) touches no other.
 //!
 //! [`Profile::erase_if_due`]: super::Profile::erase_if_due
 
@@ -23,31 +23,31 @@ use zeroize::Zeroizing;
 use super::files::FileError;
 use super::key_files::KeyFiles;
 
-/// A new key is valid from this long ago: neighbours' clocks are a little
-/// behind, and a key that is not valid yet is of no use to them.
+/// A new key's validity is backdated by this much, because peers whose clocks are behind could not
+/// use it otherwise.
 const BACKDATED: Duration = Duration::from_secs(3600);
-/// What a profile makes.
+/// The kinds of keys that a profile generates.
 const KINDS: [Published; 3] =
     [Published::ToStrangers, Published::ToContacts, Published::ToContactsForDays];
 
-/// What came of [`super::Profile::rotate_if_due`].
+/// The result of [`super::Profile::rotate_if_due`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rotation {
-    /// The newest keys are young and valid.
+    /// The newest keys are recent and valid.
     NotDue,
-    /// There are new ones; this was made last.
+    /// New keys were generated. Holds the id of the last one.
     Rotated(KeyId),
 }
 
-/// One sealing key as its file holds it.
+/// A sealing key as stored in its file.
 pub(crate) struct StoredKey {
-    /// Rises with each key made; the clock may say what it wants.
+    /// A sequence number, independent of the clock.
     pub(crate) number: u64,
     pub(crate) key_id: KeyId,
     pub(crate) not_before: UnixMillis,
     pub(crate) not_after: UnixMillis,
     pub(crate) published: Published,
-    /// In a place of its own, so that moving the rest leaves no copy.
+    /// Boxed, so that moving the struct leaves no copy.
     pub(crate) seed: Box<Zeroizing<[u8; 32]>>,
 }
 
@@ -63,7 +63,7 @@ impl StoredKey {
         Self { number, key_id, not_before, not_after, published, seed: Box::new(seed) }
     }
 
-    /// A new key by the clock as it stands.
+    /// Generates a key that is valid at `now`.
     pub(crate) fn made(
         number: u64,
         now: UnixMillis,
@@ -73,7 +73,7 @@ impl StoredKey {
         Self::of_seed(number, now, published, Zeroizing::new(entropy::array(entropy)))
     }
 
-    /// The same of a seed that is there.
+    /// Builds a key from an existing seed.
     pub(crate) fn of_seed(
         number: u64,
         now: UnixMillis,
@@ -95,14 +95,14 @@ impl StoredKey {
         }
     }
 
-    /// From when on the seed is due to be erased: nothing that was sealed to the
-    /// key is under way any more.
+    /// Returns the time at which the seed is due for erasure, when no envelope sealed to the key
+    /// can still be in transit.
     pub(crate) fn erased_at(&self) -> UnixMillis {
         // req: SEA-42
         self.not_after.saturating_add(SEALING_SEED_KEPT)
     }
 
-    /// Whether another key is to take this one's place.
+    /// Returns true if this key is due for rotation.
     fn is_due(&self, now: UnixMillis) -> bool {
         let is_valid = self.not_before <= now && now < self.not_after;
         let made = self.not_before.saturating_add(BACKDATED);
@@ -114,7 +114,7 @@ impl StoredKey {
     }
 }
 
-/// How long a key of a kind is valid at most.
+/// Returns the maximum lifetime of a kind of key.
 pub(crate) const fn life(published: Published) -> Duration {
     match published {
         Published::ToContactsForDays => DAY_KEY_LIFE,
@@ -122,7 +122,7 @@ pub(crate) const fn life(published: Published) -> Duration {
     }
 }
 
-/// Adds keys, first to the disk, where they are due.
+/// Adds the keys that are due, writing them to disk first.
 pub(crate) fn rotate_if_due(
     sealing: &mut Vec<StoredKey>,
     files: &KeyFiles,
@@ -141,7 +141,7 @@ pub(crate) fn rotate_if_due(
     Ok(rotation)
 }
 
-/// Makes new keys for contacts, whatever the age of those that there are.
+/// Generates new contact keys, regardless of the current keys' age.
 // req: REQ-26
 pub(crate) fn renew_for_contacts(
     sealing: &mut Vec<StoredKey>,

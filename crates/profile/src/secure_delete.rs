@@ -1,16 +1,15 @@
-//! Erasing a file so that nothing of it stays in files of ours.
+//! Secure deletion: overwrites a file before unlinking it.
 //!
 //! ```text
-//! 1  rename to `<name>.erasing`, sync the folder     from here on it is no key
+//! 1  rename to `<name>.erasing`, sync the folder     from here on it is not a key
 //! 2  overwrite in place with random bytes, sync
 //! 3  overwrite in place with zeros, sync
 //! 4  unlink, sync the folder
 //! ```
 //!
-//! Nothing is overwritten before step 1 is on the disk, so a crash leaves a key
-//! that is whole or a file that is known to be half erased; [`finish`] goes on
-//! with step 2 there. A file is never truncated: its blocks would be let go of
-//! with their content.
+//! Nothing is overwritten until step 1 is durable, so a crash leaves either an intact key or a file
+//! marked as partly erased, for which [`finish`] resumes at step 2. A file is never truncated,
+//! because that would free its blocks with their content intact.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Seek as _, SeekFrom, Write as _};
@@ -25,16 +24,16 @@ const ERASING_END: &str = ".erasing";
 /// Bytes overwritten with one system call.
 const BLOCK_BYTES: usize = 64 * 1024;
 
-/// A file that is no key any more and is still to be erased.
+/// A discarded key file that has yet to be erased.
 #[derive(Debug)]
 pub(crate) struct Marked(PathBuf);
 
-/// Step 1. Until it has succeeded the file is what it was.
+/// Step 1. The file is unchanged unless this succeeds.
 pub(crate) fn mark(path: &Path) -> Result<Marked, FileError> {
     let marked = files::with_suffix(path, ERASING_END);
     let renamed = match fs::rename(path, &marked) {
-        // It was marked before, and a look at the folder failed then; or somebody
-        // removed it.
+        // Either an earlier attempt renamed it and then failed to sync the directory, or it was
+        // removed externally.
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         other => other,
     };
@@ -45,18 +44,18 @@ pub(crate) fn mark(path: &Path) -> Result<Marked, FileError> {
 }
 
 impl Marked {
-    /// Steps 2 to 4. What fails is done again by [`finish`].
+    /// Steps 2 to 4. [`finish`] retries after a failure.
     // req: SEA-44, SEA-50
     pub(crate) fn erase(self) -> Result<(), FileError> {
         wipe(&self.0).map_err(|error| FileError::unwritable(&self.0, &error))
     }
 }
 
-/// Goes on with what a crash or an error ended: files that are half erased, and
-/// copies that were being written and never got their name.
+/// Erases the leftovers of a crash or error: partly erased files, and temporary files that were
+/// never renamed.
 ///
-/// Only leftovers of files whose name `is_ours` accepts are touched. Nobody may be writing in
-/// the folder. Tries everything; the first error counts.
+/// Only touches leftovers whose original name `is_ours` accepts. Requires that nothing else writes
+/// to the directory. Tries all files and returns the first error.
 // req: SEA-51
 pub(crate) fn finish(folder: &Path, is_ours: fn(&str) -> bool) -> Result<(), FileError> {
     let mut result = Ok(());
@@ -76,8 +75,8 @@ pub(crate) fn original_name(name: &str) -> Option<&str> {
     name.strip_suffix(ERASING_END)
 }
 
-/// Overwrites and unlinks a file that bears no key's name. What stays is a whole
-/// file for [`finish`].
+/// Overwrites and unlinks a file that does not have a key's name. After a failure it is left for
+/// [`finish`].
 pub(crate) fn quietly(path: &Path) {
     match wipe(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
@@ -88,7 +87,7 @@ pub(crate) fn quietly(path: &Path) {
 }
 
 fn wipe(path: &Path) -> io::Result<()> {
-    // A key may be a link to where its owner wants it; what we write never is.
+    // A key may be a symlink created by the user, but our temporary files never are.
     let name = path.file_name().and_then(|name| name.to_str());
     if !(name.and_then(files::temporary_for).is_some() && path.is_symlink())
         && let Ok(target) = fs::canonicalize(path)
@@ -105,7 +104,7 @@ fn wipe(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Steps 2 and 3, on a file that may have lost its name.
+/// Steps 2 and 3, on a file that may already be unlinked.
 pub(crate) fn overwrite(mut file: &File) -> io::Result<()> {
     let length = file.metadata()?.len();
     let fills: [fn(&mut [u8]); 2] = [|block| OsEntropy.fill(block), |block| block.fill(0)];

@@ -33,7 +33,7 @@ fn passphrase(text: &str) -> Passphrase {
     Passphrase::new(text.to_owned()).expect("not empty")
 }
 
-/// A folder that does not exist yet, inside one that does.
+/// Returns a path that does not exist yet, inside a temporary directory.
 fn place() -> (TempDir, PathBuf) {
     let parent = tortalk_testkit::folder_in_memory();
     let dir = parent.path().join("alice");
@@ -194,7 +194,7 @@ fn a_profile_that_is_there_is_never_made_again() {
     made(&dir, None);
     let before = contents(&dir);
     assert!(matches!(make(&dir, None), Err(CreateError::AlreadyThere { .. })));
-    // Without its identity it is no empty folder either.
+    // A profile without its identity is not an empty directory either.
     fs::rename(dir.join("identity.bin"), dir.with_extension("backup")).expect("moved away");
     assert!(matches!(refusal(&dir, None), OpenError::IdentityMissing { .. }));
     assert!(matches!(make(&dir, None), Err(CreateError::Remains { .. })));
@@ -230,7 +230,7 @@ fn damage_is_told_from_other_kinds_of_files_and_versions() {
     drop(open(&dir, Some(&secret)).expect("it opens"));
 }
 
-/// Puts a right checksum under changed bytes, as an attacker would.
+/// Recomputes the checksum over modified bytes, as an attacker would.
 fn with_checksum(mut bytes: Vec<u8>) -> Vec<u8> {
     let at = bytes.len() - 32;
     let checksum =
@@ -255,7 +255,7 @@ fn a_file_cannot_ask_for_all_memory_and_cannot_be_bent_with_its_checksum() {
     for (offset, value) in [(11, 1 << 30), (11, 0), (15, 0), (15, 65), (19, 0), (19, 17), (19, 2)] {
         assert_eq!(fault_with(offset, value), IdentityFault::Damaged, "{value} at {offset}");
     }
-    // A cost within bounds that is not the true one is as a wrong passphrase.
+    // A wrong cost within bounds looks like a wrong passphrase.
     assert_eq!(fault_with(15, 2), IdentityFault::WrongPassphrase);
     // Changing the kdf to "none" opens nothing.
     let mut bytes = good;
@@ -281,7 +281,7 @@ fn a_missing_or_foreign_key_is_named() {
         |path: &PathBuf, replaceable| OpenError::KeyDamaged { path: path.clone(), replaceable };
     fs::copy(other.join("keys").join("intro.mailbox"), &intro).expect("a foreign key");
     assert_eq!(refusal(&dir, None), damaged(&intro, false));
-    // Another key of the same profile is in the wrong place, too.
+    // A different key of the same profile is rejected under this name too.
     fs::copy(&contact, &intro).expect("a misplaced key");
     assert_eq!(refusal(&dir, None), damaged(&intro, false));
     let mut newer = good.clone();
@@ -350,7 +350,7 @@ fn a_profile_whose_making_was_interrupted_is_none_and_can_be_made() {
     let (_parent, dir) = place();
     made(&dir, None);
     let old = identity_of(&open(&dir, None).expect("it opens"));
-    // The moment before the identity was written.
+    // Simulate a crash just before the identity is written.
     fs::remove_file(dir.join("identity.bin")).expect("removed");
     fs::write(dir.join("creating"), "").expect("the mark");
     fs::write(dir.join(".identity.bin.new"), "torTa").expect("half a file");
@@ -362,7 +362,7 @@ fn a_profile_whose_making_was_interrupted_is_none_and_can_be_made() {
     assert_eq!(fs::read_dir(dir.join("keys")).expect("keys").count(), 3, "no old keys");
     assert!(!dir.join(".identity.bin.new").exists());
     drop(profile);
-    // The moment after.
+    // Simulate a crash just after.
     fs::write(dir.join("creating"), "").expect("the mark");
     drop(open(&dir, None).expect("it is whole"));
     assert!(!dir.join("creating").exists());
@@ -372,7 +372,7 @@ fn a_profile_whose_making_was_interrupted_is_none_and_can_be_made() {
 fn a_making_that_fails_leaves_nothing() {
     let (parent, dir) = place();
     fs::write(parent.path().join("other"), "").expect("a file");
-    // The identity is to lie where no file can be made.
+    // Configure the identity at a path where no file can be created.
     fs::create_dir(&dir).expect("a folder");
     let text = "[identity]\npath = \"../other/identity.bin\"\n";
     fs::write(dir.join("settings.toml"), text).expect("settings");
@@ -423,7 +423,7 @@ fn strangers_and_contacts_get_keys_of_their_own_each_week_and_contacts_one_each_
     assert!(later[0] != contact[0] && later[1] == contact[1]);
     let (_, [next_intro, next]) = rotated(&mut profile, NOW.saturating_add(SEALING_KEY_ROTATION));
     assert!(next_intro != intro && next[0] != later[0] && next[1] != later[1]);
-    // All of them open what was sealed to them, after a start too.
+    // All of them still open envelopes, also after a restart.
     drop(profile);
     let mut profile = open(&dir, None).expect("it opens");
     assert_eq!(published(&profile, CardKind::Contact), next);
@@ -431,7 +431,7 @@ fn strangers_and_contacts_get_keys_of_their_own_each_week_and_contacts_one_each_
     for (key_id, _) in intro.iter().chain(&contact).chain(&later).chain(&next) {
         assert!(all.sealing_secret(*key_id).is_some());
     }
-    // Who is removed knows those of contacts.
+    // A removed contact knows the contact keys.
     profile.renew_contact_secrets(NOW, &mut OsEntropy).expect("a disk");
     let renewed = published(&profile, CardKind::Contact);
     assert!(renewed.iter().all(|key| !next.contains(key)));

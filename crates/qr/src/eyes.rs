@@ -1,27 +1,27 @@
-//! The three squares in the corners of a code, which every reader begins with.
+//! Detects finder patterns, the three squares in the corners of a QR code.
 
 use crate::{Gray, Ink, Way};
 
-/// Eyes of one picture that are put together to codes; a wall of codes has more.
+/// Maximum number of finder patterns per image that are combined into codes. A wall of codes has
+/// more.
 const EYES_MAX: usize = 24;
 
-/// A square in a square: lines through its middle are dark, light, three times dark,
-/// light and dark again.
+/// A finder pattern: lines through its centre alternate dark and light in the ratio 1:1:3:1:1.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Eye {
-    /// The middle.
+    /// The centre.
     pub(super) at: [f32; 2],
-    /// Dots on the side of a module.
+    /// The module size in pixels.
     pub(super) module: f32,
-    /// Lines of dots that found it.
+    /// Number of scan lines that detected it.
     lines: usize,
 }
 
-/// Three eyes that may belong to one code: the one in the corner first, then those
-/// to the right and below.
+/// Three finder patterns that may belong to one code: the corner one, then those to its right and
+/// below it.
 pub(super) type Face = [Eye; 3];
 
-/// Which dots of a picture are taken for ink.
+/// A thresholded image that marks the foreground pixels.
 pub(super) struct Dots {
     size: [usize; 2],
     ink: Vec<bool>,
@@ -51,7 +51,7 @@ impl Dots {
         Self { size: picture.size, ink }
     }
 
-    /// What looks like an eye, the clearest first.
+    /// Returns the candidate finder patterns, best first.
     pub(super) fn eyes(&self) -> Vec<Eye> {
         let mut eyes: Vec<Eye> = Vec::new();
         for (y, line) in self.ink.chunks_exact(self.size[0].max(1)).enumerate() {
@@ -63,7 +63,7 @@ impl Dots {
                     runs[4] = 0;
                 }
                 runs[4] += 1;
-                // Whole when it ends, and dark at its end.
+                // Test the runs when a dark one has just ended.
                 if ink && line.get(x + 1) != Some(&true) && module(runs).is_some() {
                     let middle = x + 1 - runs[4] - runs[3] - runs[2].div_ceil(2);
                     if let Some(eye) = self.eye(middle, y) {
@@ -78,7 +78,7 @@ impl Dots {
         eyes
     }
 
-    /// The eye around a dot, if lines in all directions see one.
+    /// Returns the finder pattern around a pixel, if lines in all directions confirm it.
     fn eye(&self, x: usize, y: usize) -> Option<Eye> {
         let (down, height) = self.through([x, y], [0, 1])?;
         let y = (y as f32 + down).max(0.0) as usize;
@@ -90,7 +90,7 @@ impl Dots {
         similar.then_some(Eye { at, module: (width + height) / 2.0, lines: 1 })
     }
 
-    /// How far the middle of an eye is along a line from `at`, and its module.
+    /// Returns the offset of a pattern's centre from `at` along a line, and its module size.
     fn through(&self, at: [usize; 2], step: [usize; 2]) -> Option<(f32, f32)> {
         let ahead = self.runs(at, |[x, y]| Some([x + step[0], y + step[1]]))?;
         let back =
@@ -99,7 +99,7 @@ impl Dots {
         Some(((ahead[0] as f32 - back[0] as f32) / 2.0, module(runs)?))
     }
 
-    /// How many dots of ink, of ground and of ink again lie on the way from `at`.
+    /// Returns the lengths of the foreground, background and foreground runs from `at`.
     fn runs(
         &self,
         mut at: [usize; 2],
@@ -111,7 +111,7 @@ impl Dots {
                 *run += 1;
                 match next(at) {
                     Some(next) => at = next,
-                    // The edge of the picture ends the last run, too.
+                    // The image edge also ends the last run.
                     None => break,
                 }
             }
@@ -127,8 +127,8 @@ impl Dots {
     }
 }
 
-/// The length of a module, if these runs are those of an eye. Blurred edges make all
-/// dark ones longer, or all light ones.
+/// Returns the module size if these runs match a finder pattern. Blur lengthens either all dark
+/// runs or all light ones.
 fn module(runs: [usize; 5]) -> Option<f32> {
     let module = runs.iter().sum::<usize>() as f32 / 7.0;
     let fits =
@@ -151,7 +151,7 @@ fn add(eyes: &mut Vec<Eye>, eye: Eye) {
     }
 }
 
-/// Eyes that stand as in a code, the straightest first.
+/// Returns the triples that are arranged as in a code, least distorted first.
 pub(super) fn faces(eyes: &[Eye]) -> Vec<Face> {
     let mut faces = Vec::new();
     for (i, &corner) in eyes.iter().enumerate() {
@@ -171,7 +171,8 @@ pub(super) fn faces(eyes: &[Eye]) -> Vec<Face> {
     faces.into_iter().map(|(_, face)| face).collect()
 }
 
-/// How far three eyes are from a right angle with equal arms and equal eyes.
+/// Orders three patterns and scores their deviation from a right angle with equal arms and equal
+/// module sizes.
 fn face(corner: Eye, [one, other]: [Eye; 2]) -> Option<(f32, Face)> {
     let arm = |eye: Eye| [eye.at[0] - corner.at[0], eye.at[1] - corner.at[1]];
     let (a, b) = (arm(one), arm(other));
@@ -180,7 +181,7 @@ fn face(corner: Eye, [one, other]: [Eye; 2]) -> Option<(f32, Face)> {
     let uneven = |one: f32, other: f32| one.max(other) / one.min(other) - 1.0;
     let eyes = uneven(one.module, other.module).max(uneven(one.module, corner.module));
     let bent = cosine.abs() + uneven(long, short) + eyes / 2.0;
-    // Of the smallest code, the eyes are 14 modules apart.
+    // In the smallest code, the finder patterns are 14 modules apart.
     let is_far = long.min(short) > 10.0 * corner.module;
     let turns_right = a[0] * b[1] - a[1] * b[0] > 0.0;
     let face = if turns_right { [corner, one, other] } else { [corner, other, one] };
@@ -191,7 +192,7 @@ pub(super) fn distance(one: [f32; 2], other: [f32; 2]) -> f32 {
     (one[0] - other[0]).hypot(one[1] - other[1])
 }
 
-/// For each corner between dots, the sum of all dots to its upper left.
+/// Computes the summed-area table: for each pixel corner, the sum of all pixels to its upper left.
 fn sums(picture: &Gray) -> Vec<u32> {
     let width = picture.size[0];
     let mut sums = vec![0_u32; width + 1];

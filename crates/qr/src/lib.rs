@@ -1,11 +1,11 @@
-//! Finding QR codes in pictures as people take them.
+//! Finds QR codes in real-world photos.
 //!
-//! Photos of screens have noise, stripes and shade, and may be of any size. So a
-//! picture is looked at in several sizes. In each, three eyes are looked for
-//! (`eyes`), and between them the modules (`modules`). `rqrr` knows what these say;
-//! its own way to find them fails on one such photo of three.
+//! Photos of screens have noise, stripes and shadows, and come in any size, so each image is
+//! scanned at several scales. At each scale, this crate locates three finder patterns (`eyes`) and
+//! samples the modules between them (`modules`). `rqrr` decodes the result; its own detector fails
+//! on one in three such photos.
 //!
-//! It never learns what a code is for, and never sees a file or a camera.
+//! The crate never interprets a code's content, and never accesses a file or camera.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
@@ -16,41 +16,40 @@ use self::eyes::Dots;
 mod eyes;
 mod modules;
 
-/// A picture's light and shade, without colours.
+/// A greyscale image.
 pub struct Gray {
     /// Width and height.
     pub size: [usize; 2],
-    /// How light each of these dots is, line by line from the top.
+    /// The brightness of each pixel, row by row from the top.
     pub light: Vec<u8>,
 }
 
-/// The longest side that is looked at in one piece.
+/// Maximum side of an image that is scanned as one tile.
 const PIECE: usize = 1600;
-/// How much of it belongs to the next piece, too. A code that is larger is found
-/// in a smaller size of the picture.
+/// Overlap between adjacent tiles. A larger code is found at a smaller scale.
 const SHARED: usize = PIECE / 3;
-/// The largest size that is looked at. Of a larger picture that is half of it.
+/// Maximum pixel count of a scanned scale. A larger image is only scanned downscaled.
 const DOTS_MAX: usize = 60_000_000;
-/// Threes of eyes that are tried in one look.
+/// Maximum number of finder pattern triples tried per pass.
 const FACES_MAX: usize = 12;
-/// Below this a code of an address has no modules any more.
+/// Below this side length, the modules of an invite's code cannot be resolved.
 const SIDE_MIN: usize = 300;
 
-/// How to tell dark from light: by the mean of a square around each dot.
+/// Parameters for adaptive thresholding against the mean of a square around each pixel.
 #[derive(Debug, Clone, Copy)]
 struct Way {
-    /// How far the square reaches to each side.
+    /// The square's radius.
     reach: usize,
-    /// The part of the mean, of 100, below which a dot is dark.
+    /// Percentage of the mean below which a pixel is dark.
     dark: u32,
     code: Ink,
 }
 
-/// Which modules are the dark ones.
+/// The polarity of a code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Ink {
     Dark,
-    /// As programs with a dark look may show them.
+    /// Light modules on a dark background, as dark-themed apps may show them.
     Light,
 }
 
@@ -58,10 +57,10 @@ const fn way(reach: usize, dark: u32) -> Way {
     Way { reach, dark, code: Ink::Dark }
 }
 
-/// The first reads nearly every photo, the second some with hard shadows.
+/// The first reads nearly every photo, and the second some with hard shadows.
 const WAYS: [Way; 2] = [way(24, 90), way(60, 85)];
 
-/// The texts of the codes in a picture.
+/// Returns the texts of the QR codes in an image.
 pub fn find(picture: Gray) -> Vec<String> {
     let mut sizes = vec![picture];
     while let Some(last) = sizes.last().filter(|last| last.longest() > 2 * SIDE_MIN) {
@@ -72,7 +71,7 @@ pub fn find(picture: Gray) -> Vec<String> {
         sizes.into_iter().partition(|size| size.longest() > PIECE);
     let whole = |ways: &[Way]| small.iter().find_map(|size| size.look(ways));
     let inverted = WAYS.map(|way| Way { code: Ink::Light, ..way });
-    // From small to large, as each takes twice as long as the one before.
+    // From small to large, since each scale takes twice as long as the previous one.
     let large = large.iter().rev().filter(|size| size.light.len() <= DOTS_MAX);
     let in_pieces = || large.flat_map(Gray::pieces).find_map(|piece| piece.look(&WAYS[..1]));
     let plain = || small.iter().find_map(Gray::plain);
@@ -80,7 +79,7 @@ pub fn find(picture: Gray) -> Vec<String> {
     found.unwrap_or_default()
 }
 
-/// The texts that one short look finds. With each `turn` it looks in another way.
+/// Runs one quick pass and returns the texts found. The parameters vary with `turn`.
 pub fn at_a_glance(picture: &Gray, turn: usize) -> Vec<String> {
     let way = WAYS[turn % WAYS.len()];
     let inverted = Way { code: Ink::Light, ..way };
@@ -88,7 +87,7 @@ pub fn at_a_glance(picture: &Gray, turn: usize) -> Vec<String> {
 }
 
 impl Gray {
-    /// Of dots that are red, green, blue and opacity, line by line from the top.
+    /// Converts RGBA pixels, given row by row from the top.
     pub fn of_rgba(size: [usize; 2], rgba: &[u8]) -> Self {
         let light = |dot: &[u8]| {
             let [red, green, blue] = [dot[0], dot[1], dot[2]].map(u32::from);
@@ -97,7 +96,7 @@ impl Gray {
         Self { size, light: rgba.chunks_exact(4).map(light).collect() }
     }
 
-    /// What `rqrr` finds by itself: clean pictures, however small their modules are.
+    /// Runs `rqrr`'s own detector, which reads clean images however small their modules are.
     fn plain(&self) -> Option<Vec<String>> {
         let [width, height] = self.size;
         let read = || {
@@ -108,7 +107,7 @@ impl Gray {
                 grids.filter_map(|grid| grid.decode().ok()).map(|(_, text)| text).collect();
             (!texts.is_empty()).then_some(texts)
         };
-        // It panics at some pictures that are none.
+        // It panics on some degenerate images.
         panic::catch_unwind(AssertUnwindSafe(read)).ok().flatten()
     }
 
@@ -116,7 +115,7 @@ impl Gray {
         self.size[0].max(self.size[1])
     }
 
-    /// Half the size, each dot the mean of four.
+    /// Downscales to half size, averaging four pixels into one.
     fn half(&self) -> Self {
         let [width, height] = self.size.map(|side| side / 2);
         let mut light = Vec::with_capacity(width * height);
@@ -130,11 +129,11 @@ impl Gray {
         Self { size: [width, height], light }
     }
 
-    /// Two thirds of the size: nine dots become four.
+    /// Downscales to two thirds: nine pixels become four.
     fn two_thirds(&self) -> Self {
         let [width, height] = self.size.map(|side| side / 3 * 2);
         let mut light = Vec::with_capacity(width * height);
-        // Of three dots the first and the last are whole, the one between is shared.
+        // Of each three pixels, the outer two count fully and the middle one is shared.
         let parts = |at: usize| {
             if at.is_multiple_of(2) {
                 (at / 2 * 3, at / 2 * 3 + 1)
@@ -155,7 +154,7 @@ impl Gray {
         Self { size: [width, height], light }
     }
 
-    /// Cuts what is large into pieces that overlap.
+    /// Splits a large image into overlapping tiles.
     fn pieces(&self) -> impl Iterator<Item = Self> {
         let starts = |side: usize| (0..side.saturating_sub(SHARED).max(1)).step_by(PIECE - SHARED);
         let cut = move |left: usize, top: usize| {
@@ -169,9 +168,9 @@ impl Gray {
             .flat_map(move |top| starts(self.size[0]).map(move |left| cut(left, top)))
     }
 
-    /// What the first of some ways finds.
+    /// Returns the texts from the first threshold that finds any.
     fn look(&self, ways: &[Way]) -> Option<Vec<String>> {
-        // What reads the modules counts on things that hold for most codes.
+        // The decoder makes assumptions that hold for most codes, and can panic on others.
         let look = |way: &Way| panic::catch_unwind(AssertUnwindSafe(|| self.texts(*way))).ok();
         ways.iter().filter_map(look).find(|texts| !texts.is_empty())
     }

@@ -1,4 +1,4 @@
-//! The modules of a code whose eyes are known.
+//! Samples and decodes the modules of a code whose finder patterns are known.
 
 use qrcode::{Color, EcLevel, QrCode, Version};
 use rqrr::{Grid, SimpleGrid};
@@ -6,18 +6,17 @@ use rqrr::{Grid, SimpleGrid};
 use crate::eyes::{Face, distance};
 use crate::{Gray, Ink};
 
-/// From a code's edge to the middle of its eyes, in modules.
+/// Distance from a code's edge to the centre of its finder patterns, in modules.
 const EYE: f32 = 3.5;
-/// The part of the modules that have to be as in every code, before the others are
-/// looked at.
+/// Fraction of the function modules that must match before the rest is decoded.
 const ALIKE_MIN: f32 = 0.75;
 
-/// The text of the code that looks out of the picture with this face.
+/// Decodes the code located by these finder patterns.
 pub(super) fn read(picture: &Gray, face: &Face, code: Ink) -> Option<String> {
     let [corner, right, below] = face;
     let arms = distance(corner.at, right.at) + distance(corner.at, below.at);
     let module = (corner.module * 2.0 + right.module + below.module) / 4.0;
-    // Sides are 21, 25, 29 … 177. Eyes seen from the side make it a guess.
+    // Sides are 21, 25, 29 … 177 modules. Perspective makes this an estimate.
     let guess = ((arms / 2.0 / module + 2.0 * EYE - 17.0) / 4.0).round() as i16;
     let mut fits: Vec<(f32, Version, Plane)> = [0, 1, -1, 2, -2]
         .into_iter()
@@ -38,7 +37,7 @@ pub(super) fn read(picture: &Gray, face: &Face, code: Ink) -> Option<String> {
     })
 }
 
-/// Each module is compared with its neighbours, so that shade does not matter.
+/// Thresholds each module against its neighbours, so that shadows do not matter.
 fn ink(picture: &Gray, plane: &Plane, side: usize, code: Ink) -> Vec<bool> {
     let modules = || (0..side * side).map(|module| (module % side, module / side));
     let light: Vec<u32> = modules().map(|(x, y)| plane.module(picture, x, y)).collect();
@@ -51,10 +50,10 @@ fn ink(picture: &Gray, plane: &Plane, side: usize, code: Ink) -> Vec<bool> {
     modules().map(is_ink).collect()
 }
 
-/// The modules that are the same in every code of one size.
+/// The function modules, which are the same in every code of one size.
 struct Pattern {
     side: usize,
-    /// Column, row, and whether they are dark in the picture.
+    /// Column, row, and true if the module is dark in the image.
     modules: Vec<(usize, usize, bool)>,
 }
 
@@ -68,8 +67,8 @@ impl Pattern {
         Some(Self { side, modules: modules.map(|(x, y)| (x, y, dark((x, y)))).collect() })
     }
 
-    /// Moves the corners until the pattern is where it should be. Also gives the part
-    /// of it that is.
+    /// Adjusts the corners to best match the pattern. Returns the matching fraction and the
+    /// transform.
     fn fit(&self, picture: &Gray, face: &Face) -> (f32, Plane) {
         let [corner, right, below] = face.map(|eye| eye.at);
         let far = [0, 1].map(|i| right[i] + below[i] - corner[i]);
@@ -84,8 +83,8 @@ impl Pattern {
             near.map(|module| light(&module)).sum::<i64>()
         };
         let module = distance(corner, right) / (self.side as f32 - 2.0 * EYE);
-        // Seen from the side, the fourth corner may be some modules off. The little
-        // square beside it tells where.
+        // Perspective can move the fourth corner by several modules. The alignment pattern next to
+        // it gives its position.
         let mut corners = [corner, right, far, below];
         let reach = if self.side > 21 { self.side as i32 / 8 } else { 0 };
         let places = (-reach..=reach).flat_map(|y| (-reach..=reach).map(move |x| [x, y]));
@@ -115,22 +114,22 @@ impl Pattern {
     }
 }
 
-/// Where the modules of a flat code are in a picture of it.
+/// The perspective transform from module coordinates to image coordinates.
 struct Plane {
     x: [f32; 3],
     y: [f32; 3],
     far: [f32; 2],
-    /// What one module is of the way from eye to eye.
+    /// One module as a fraction of the distance between finder patterns.
     unit: f32,
 }
 
 impl Plane {
-    /// The corners are the middles of the eyes and the place where a fourth would be.
-    /// They go around, beginning at the upper left.
+    /// Builds the transform from the centres of the finder patterns and the position of a
+    /// hypothetical fourth, in order around the code from the upper left.
     fn new([a, b, c, d]: [[f32; 2]; 4], side: usize) -> Self {
         let line = |from: [f32; 2], to: [f32; 2]| [to[0] - from[0], to[1] - from[1]];
         let cross = |one: [f32; 2], other: [f32; 2]| one[0] * other[1] - one[1] * other[0];
-        // How far the corner opposite is from where it would be seen from straight above.
+        // The opposite corner's offset from its position without perspective.
         let skew = [a[0] - b[0] + c[0] - d[0], a[1] - b[1] + c[1] - d[1]];
         let (right, down) = (line(c, b), line(c, d));
         let all = cross(right, down);
@@ -145,7 +144,7 @@ impl Plane {
         [self.x, self.y].map(|row| (row[0] * u + row[1] * v + row[2]) / scale)
     }
 
-    /// How light a module is: the sum of some dots in it.
+    /// Returns a module's brightness, as the sum of several samples.
     fn module(&self, picture: &Gray, x: usize, y: usize) -> u32 {
         let dots = [(0.5, 0.5), (0.35, 0.35), (0.65, 0.35), (0.35, 0.65), (0.65, 0.65)];
         dots.iter().map(|(dx, dy)| picture.at(self.at(x as f32 + dx, y as f32 + dy))).sum()

@@ -1,33 +1,33 @@
-//! Codes are found in photos of screens, as people take them.
+//! Tests that codes are found in simulated photos of screens.
 
 use qrcode::{Color, QrCode};
 use tortalk_qr::{Gray, find};
 
-/// An address with a relay, about as long as they are.
+/// An invite with a relay, of typical length.
 const ADDRESS: &str = "MESH:AGFIRY65OQE7DFP5KLNS2PF2LVZMUZYJX4OZIEQ36N2IQANUB5XVZAJZO4HKQ7IXL\
     5LKGVDGYNGH5TGLRWFJDNHOG6RF35QPLOH4TM4UVWW23LNNVWW23LNNVWW23LNNVWW23LNNVWW23LNNVWW23LNNV\
     WWQCAINOJSWYYLZFZSXQYLNOBWGKAN37ULSIOC2UDDVWZH3PDGWAL5B3GI7327XNMJ4LDWXALVMQNPJ6YMOLS7JM";
 
-/// A photo of a screen that shows a code.
+/// Parameters of a simulated photo of a screen that shows a code.
 #[derive(Clone, Copy)]
 struct Shot {
     /// Width and height.
     size: [usize; 2],
-    /// Dots for each module, in the middle.
+    /// Pixels per module, at the centre.
     scale: f32,
-    /// Degrees that the phone was turned by.
+    /// Rotation in degrees.
     turned: f32,
-    /// How much nearer one side is than the other.
+    /// Perspective: how much nearer one side is than the other.
     tilted: f32,
-    /// Dots over which an edge is smeared.
+    /// Blur width in pixels.
     blurred: f32,
-    /// How much brightness differs by chance, of 255.
+    /// Amplitude of random brightness noise, out of 255.
     noise: f32,
-    /// What is left of the light at the dark end.
+    /// Fraction of the light that remains at the dark end.
     shade: f32,
-    /// How strong the stripes are that screens have in photos.
+    /// Strength of the moiré stripes that screens show in photos.
     stripes: f32,
-    /// Light modules on dark ground.
+    /// Light modules on a dark background.
     inverted: bool,
 }
 
@@ -53,7 +53,7 @@ impl Shot {
             let (x, y) = (x - width as f32 / 2.0, y - height as f32 / 2.0);
             let near = self.scale * (1.0 + self.tilted * (x / width as f32 + y / height as f32));
             let (u, v) = ((x * cos + y * sin) / near + middle, (y * cos - x * sin) / near + middle);
-            // Light beside the code, too.
+            // The area around the code is light too.
             let inside = |at: f32| (0.0..side).contains(&at).then_some(at as usize);
             let module = inside(u).zip(inside(v)).map_or(Color::Light, |module| code[module]);
             let dark = (module == Color::Dark) != self.inverted;
@@ -104,7 +104,7 @@ fn large_photos_of_phones_are_read() {
 fn a_picture_without_a_code_has_none() {
     for noise in [0.0, 120.0] {
         let code = QrCode::new("a").expect("short");
-        // The code lies beside the picture.
+        // The code is not visible in the image.
         let empty = Shot { scale: 0.01, noise, ..CLEAR }.take(&code);
         assert_eq!(find(empty), Vec::<String>::new());
     }

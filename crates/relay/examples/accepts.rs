@@ -1,14 +1,17 @@
-//! How many envelopes a relay accepts in a second, against what SQLite itself
-//! does with the same rows.
+//! Benchmarks the envelopes that a relay accepts per second against raw SQLite writing the same
+//! rows.
 //!
 //! `cargo run --release -p tortalk-relay --example accepts`
 //!
-//! A round is three measurements one after the other, so that a disk that is
-//! slower for a while is slower for all: the rows of a relay written by itself
-//! with 1,024 in a transaction; the relay, over 8 streams of one connection each
-//! with a window of 256, every envelope stamped and answered with a receipt;
-//! and a plain table with two indexes, as a yardstick that does not depend on the
-//! relay's own tables. The disk is measured around each.
+//! Each round takes three consecutive measurements, so that a temporarily slow disk affects all of
+//! them:
+//!
+//! 1. The relay's rows written directly, 1,024 per transaction.
+//! 2. The relay itself, over 8 streams with one connection each and a window of 256. Every envelope
+//!    is stamped and answered with a receipt.
+//! 3. A plain table with two indexes, as a baseline independent of the relay's schema.
+//!
+//! Disk latency is measured before and after each.
 
 use std::error::Error;
 use std::fs::File;
@@ -101,7 +104,7 @@ fn median(values: &mut [f64]) -> f64 {
     values[values.len() / 2]
 }
 
-/// The median time in which 4 KiB reach the disk, in seconds.
+/// Returns the median time to write and fsync 4 KiB, in seconds.
 fn sync_time(folder: &Path) -> Result<f64, Failure> {
     let mut file = File::create(folder.join("disk"))?;
     file.write_all(&[0; 1 << 16])?;
@@ -121,7 +124,7 @@ fn owner(i: u8) -> MailboxKey {
     MailboxSecret::from_seed([i; 32]).public()
 }
 
-/// Distinct envelopes of the smallest size, with their stamps.
+/// Generates distinct envelopes of the smallest size, with their stamps.
 fn make(count: usize) -> Vec<(Envelope, [u8; 16])> {
     let expires_at = in_a_week();
     let owners: Vec<MailboxKey> = (0..OWNERS).map(owner).collect();
@@ -150,7 +153,7 @@ fn in_a_week() -> UnixMillis {
     Clock::system().now().wall.saturating_add(Duration::from_secs(7 * 24 * 3600)).ceil_to_hour()
 }
 
-/// Writes what a relay writes, and decides nothing.
+/// Times writing the relay's rows without applying any rules.
 fn same_rows(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure> {
     let folder = tempfile::tempdir()?;
     let backend = SqliteBackend::open(folder.path(), &mut OsEntropy)?;
@@ -174,7 +177,7 @@ fn same_rows(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure> {
     Ok(started.elapsed())
 }
 
-/// The usual table for such a thing.
+/// Times a conventional table for the same data.
 fn plain_rows(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure> {
     let folder = tempfile::tempdir()?;
     let mut connection = rusqlite::Connection::open(folder.path().join("plain.sqlite"))?;
@@ -204,7 +207,7 @@ fn plain_rows(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure> {
     Ok(started.elapsed())
 }
 
-/// The relay and its clients in one process, as on one machine.
+/// Times the relay with its clients in one process, as on a single host.
 fn over_streams(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure> {
     let folder = tempfile::tempdir()?;
     let backend = SqliteBackend::open(folder.path(), &mut OsEntropy)?;
@@ -260,7 +263,7 @@ fn over_streams(envelopes: &[(Envelope, [u8; 16])]) -> Result<Duration, Failure>
     Ok(elapsed)
 }
 
-/// An owner proves its mailbox, which registers it, and fetches nothing.
+/// Registers a mailbox by proving ownership, without fetching anything.
 async fn come(
     client: &mut Client,
     relay: RelayKey,
@@ -295,7 +298,7 @@ async fn come(
     Ok(())
 }
 
-/// Leaves all envelopes with at most 256 of them unanswered.
+/// Deposits all envelopes, with at most 256 in flight.
 async fn leave(mut client: Client, requests: Vec<v1::SyncRequest>) -> Result<(), tonic::Status> {
     let (sender, receiver) = mpsc::channel(WINDOW);
     let mut answers = client.sync(ReceiverStream::new(receiver)).await?.into_inner();

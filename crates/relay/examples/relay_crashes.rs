@@ -1,9 +1,10 @@
-//! What a relay's database holds after the power went off, at every moment of a
-//! piece of work: whole groups, and every one that was promised (RLY-22, RLY-33,
-//! RLY-50). What was acknowledged stays gone (RLY-42), and no sequence of a
-//! mailbox is given twice (RLY-36).
+//! Crash-consistency check of the relay's database. After a power failure at any point of a
+//! workload, it holds only whole groups, including every acknowledged one (RLY-22, RLY-33, RLY-50).
+//! Envelopes that the owner acknowledged stay deleted (RLY-42), and no mailbox reuses a sequence
+//! number (RLY-36).
 //!
-//! `cargo xtask show crashes --store relay`; `tortalk_testkit::crash` says how.
+//! Run with `cargo xtask show crashes --store relay`; `tortalk_testkit::crash` describes the
+//! method.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -38,18 +39,18 @@ struct Relay;
 
 const OWNERS: u8 = 3;
 const COMMITS: u64 = 44;
-/// Until here a few minutes pass from one commit to the next; then so long that
-/// every registration has ended.
+/// Before this commit, a few minutes pass between commits. Then the clock jumps far enough for
+/// every registration to expire.
 const ABSENT_FROM: u64 = 34;
 const START: UnixMillis = UnixMillis(1_800_000_000_000);
 const MINUTE: Duration = Duration::from_secs(60);
 const DAY: Duration = Duration::from_secs(24 * 3600);
-/// The most envelopes that one group takes here.
+/// Maximum number of envelopes per group in this workload.
 const GROUP: u64 = 8;
-/// What a check's envelope is made from.
+/// Seed of the envelope that a check deposits.
 const PROBE: u64 = u64::MAX;
 
-/// An open store, with a writer and a reader as a relay has them.
+/// An open store with a writer and a reader, as in a relay.
 struct Open {
     writer: SqliteWriter,
     reader: SqliteReader,
@@ -79,10 +80,10 @@ impl Subject for Relay {
         let mut given = BTreeMap::new();
         for k in 1..COMMITS {
             match k % 16 {
-                // A copy of the log into the file, as SQLite makes one by itself
-                // when the log is long. The log begins anew then.
+                // A WAL checkpoint, as SQLite runs by itself when the log is long. The log then
+                // restarts.
                 7 => copy_log(folder)?,
-                // The last one to close it removes the log.
+                // Closing the last connection removes the log.
                 15 => {
                     drop(open);
                     open = Open::new(folder, WORK).map_err(said)?;
@@ -93,7 +94,7 @@ impl Subject for Relay {
             ascending(&mut open.reader, &mut given)?;
         }
         let totals = open.reader.totals().map_err(said)?;
-        // Otherwise the work does not show what it is for.
+        // Otherwise the workload does not cover what it is meant to.
         if totals.first_seq <= 1 || totals.bytes == 0 || totals.mailboxes < u64::from(OWNERS) {
             return Err(format!("no mailbox was forgotten and came back: {totals:?}"));
         }
@@ -103,7 +104,7 @@ impl Subject for Relay {
     fn check(folder: &Path) -> Result<String, Problem> {
         let mut open = Open::new(folder, CHECK).map_err(said)?;
         let fresh = open.reader.epoch().map_err(said)? == epoch_of(CHECK);
-        // A store that had no epoch yet has nothing else either.
+        // A store without an epoch is otherwise empty too.
         let before = content(&mut open)?;
         probe(&mut open)?;
         drop(open);
@@ -140,18 +141,18 @@ fn deposit_key(n: u8) -> [u8; 32] {
     [n ^ 0x5c; 32]
 }
 
-/// The relay's clock at commit `k`.
+/// Returns the relay's clock at commit `k`.
 fn now(k: u64) -> UnixMillis {
     let absent = if k < ABSENT_FROM { Duration::ZERO } else { DAY * 61 };
     START.saturating_add(MINUTE * u32::try_from(k * 7).unwrap_or(0) + absent)
 }
 
-/// Behind everything that happens.
+/// Returns a time after the whole workload.
 fn late() -> UnixMillis {
     now(COMMITS).saturating_add(DAY)
 }
 
-/// The envelope with this number.
+/// Generates the envelope with this number.
 fn envelope(mailbox: &MailboxKey, number: u64, now: UnixMillis) -> Envelope {
     let header = EnvelopeHeader {
         suite: SUITE_1,
@@ -161,19 +162,19 @@ fn envelope(mailbox: &MailboxKey, number: u64, now: UnixMillis) -> Envelope {
         purge_hash: purge_hash(&purge_key(number)),
         ext: Vec::new(),
     };
-    // Every seventh is of a larger bucket, so that it takes several pages.
+    // Every seventh uses a larger size bucket, so that it spans several pages.
     let bucket = if number % 7 == 3 { 8_192 } else { 256 };
     let mut sealed = vec![0; SUITE_1_ENC_BYTES + bucket + SUITE_1_TAG_BYTES];
     Seeded::new(number).fill(&mut sealed);
     Envelope::build(&header, &sealed).expect("a well-formed envelope")
 }
 
-/// For whom envelope `i` of commit `k` is.
+/// Returns the recipient of envelope `i` in commit `k`.
 fn to(k: u64, i: u64) -> u8 {
     ((k + i) % u64::from(OWNERS)) as u8
 }
 
-/// What may have been sent, by the names under which it is remembered.
+/// The id and purge hash of every envelope that may have been sent.
 static SENT: LazyLock<Vec<(EnvelopeId, PurgeHash)>> = LazyLock::new(|| {
     let numbers = (0..COMMITS).flat_map(|k| (0..GROUP).map(move |i| (k, i)));
     let sent = numbers.map(|(k, i)| {
@@ -187,13 +188,13 @@ fn purge_key(number: u64) -> PurgeKey {
     PurgeKey::from_bytes(hash::labelled(b"purge", &[&number.to_be_bytes()]))
 }
 
-/// One group commit of what clients may want at once.
+/// Runs one group commit with a mix of client operations.
 fn group(writer: &mut SqliteWriter, k: u64) -> Result<(), Problem> {
     let group = writer.group().map_err(said)?;
     let mut batch = Batch::begin(group, now(k), Quotas::default()).map_err(said)?;
     let who = (k % u64::from(OWNERS)) as u8;
     let mailbox = owner(who).public();
-    // Everybody registers at first, and again when they come back.
+    // All owners register at first, and again when they return.
     if k < 4 || k % 10 == 1 || k >= ABSENT_FROM + 4 {
         let key = Some(DepositKey::from_bytes(deposit_key(who)));
         let done = batch.register(&mailbox, key).map_err(said)?;
@@ -235,8 +236,8 @@ fn put_card(batch: &mut Batch<'_>, who: u8, k: u64) -> Result<(), Problem> {
     }
 }
 
-/// Registers an owner and deposits for them. The sequence is above every one
-/// that the mailbox has given.
+/// Registers an owner and deposits an envelope. Its sequence number must exceed every one that the
+/// mailbox has issued.
 fn probe(open: &mut Open) -> Result<(), Problem> {
     let (mailbox, now) = (owner(0).public(), late());
     let mut group = open.writer.group().map_err(said)?;
@@ -257,7 +258,7 @@ fn probe(open: &mut Open) -> Result<(), Problem> {
     }
 }
 
-/// No mailbox gives a sequence twice, not even when it was forgotten meanwhile.
+/// Checks that no mailbox reuses a sequence number, even after it was deleted.
 fn ascending(
     reader: &mut SqliteReader,
     given: &mut BTreeMap<(u8, u64), [u8; 32]>,
@@ -274,7 +275,7 @@ fn ascending(
     Ok(())
 }
 
-/// A hash over everything that the store knows.
+/// Returns a hash of the store's entire contents.
 fn content(open: &mut Open) -> Result<String, Problem> {
     let text = read(open).map_err(said)?;
     Ok(hex::encode(hash::labelled(b"content", &[text.as_bytes()])))
@@ -286,7 +287,7 @@ fn read(open: &mut Open) -> Result<String, StoreError> {
     add(&open.reader.epoch()?);
     add(&open.reader.totals()?);
     let mut known = Vec::new();
-    // Dropped without a commit, a group has done nothing.
+    // A group that is dropped without a commit has no effect.
     let mut group = open.writer.group()?;
     for n in 0..OWNERS {
         let mailbox = owner(n).public();
@@ -320,8 +321,7 @@ fn copy_log(folder: &Path) -> Result<(), Problem> {
     }
 }
 
-/// What the database's own check finds, indexes included, which opening it
-/// passes over.
+/// Runs SQLite's integrity check, including the indexes, which opening the database skips.
 fn contradictions(folder: &Path) -> Result<(), Problem> {
     let other = rusqlite::Connection::open(folder.join(STORE_FILE)).map_err(said)?;
     let verdict: String =

@@ -1,29 +1,30 @@
-//! Authorities as an operator writes them.
+//! Parses authorities in the form that an operator writes.
 
 use std::net::{IpAddr, SocketAddr};
 
 use tortalk_keys::relay::{Authority, RelayError, RelayHost};
 use tortalk_tor::onion_name;
 
-/// Why text is no authority.
+/// An error parsing an authority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum AuthorityTextError {
-    /// No `host:port`.
+    /// The text is not of the form `host:port`.
     #[error("expected `host:port`, `[IPv6]:port` or `….onion:port`")]
     Form,
-    /// An onion name that is misspelt, or not of version 3.
+    /// An onion name that is misspelt or not version 3.
     #[error("invalid onion address: a character is wrong or missing; copy it again")]
     Onion,
-    /// A host or port that no authority has.
+    /// An invalid host or port.
     #[error("{0}")]
     Value(#[from] RelayError),
 }
 
-/// Reads `host:port`, `[IPv6]:port` or `<56 characters>.onion:port`.
+/// Parses `host:port`, `[IPv6]:port` or `<56 characters>.onion:port`.
 ///
 /// # Errors
-/// [`AuthorityTextError`] when it is none of them.
+///
+/// [`AuthorityTextError`] if the text has none of these forms.
 pub fn parse_authority(text: &str) -> Result<Authority, AuthorityTextError> {
     let (host, port) = text.rsplit_once(':').ok_or(AuthorityTextError::Form)?;
     let port: u16 = port.parse().map_err(|_| AuthorityTextError::Form)?;
@@ -32,7 +33,7 @@ pub fn parse_authority(text: &str) -> Result<Authority, AuthorityTextError> {
         return Ok(Authority::new(RelayHost::Onion(public), port)?);
     }
     let host = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-        // One spelling for each address, since proofs compare bytes.
+        // Canonicalise the address, because proofs compare bytes.
         Some(address) => match address.parse::<IpAddr>() {
             Ok(address) => address.to_string(),
             Err(_) => return Err(AuthorityTextError::Form),
@@ -43,9 +44,10 @@ pub fn parse_authority(text: &str) -> Result<Authority, AuthorityTextError> {
     Ok(Authority::new(RelayHost::Name(host), port)?)
 }
 
-/// The authority of a socket address.
+/// Returns the authority of a socket address.
 ///
 /// # Errors
+///
 /// [`RelayError`] for port 0.
 pub fn authority_of(address: SocketAddr) -> Result<Authority, RelayError> {
     Authority::new(RelayHost::Name(address.ip().to_string()), address.port())

@@ -1,8 +1,8 @@
-//! The rules applied to a store: everything that one group commit does.
+//! Applies the rules to a store, one group commit at a time.
 //!
-//! A [`Batch`] is one transaction. It is given what clients want, in the order
-//! in which they are to take effect, and says what became of each; all of it
-//! holds when [`Batch::commit`] has returned, and none of it before.
+//! A [`Batch`] is one transaction. It takes client operations in the order in which they are to
+//! take effect, and returns the outcome of each. All of them are durable once [`Batch::commit`] has
+//! returned, and none before.
 
 use std::collections::BTreeMap;
 
@@ -27,38 +27,38 @@ mod sweep;
 pub use shares::Shares;
 pub use sweep::Sweep;
 
-/// Purged envelopes of a mailbox, above its cursor, whose ids are remembered.
+/// Maximum number of tombstones per mailbox for purged envelopes above its cursor.
 const PURGED_REMEMBERED_MAX: u64 = 1_024;
-/// Acknowledged envelopes of a mailbox whose ids are remembered (RLY-66).
+/// Number of tombstones per mailbox for acknowledged envelopes (RLY-66).
 const ACKNOWLEDGED_REMEMBERED: u64 = REMEMBERED_MAX - PURGED_REMEMBERED_MAX;
-/// Envelopes that one purge key may forget in one call.
+/// Maximum number of envelopes that one purge key deletes per call.
 const PURGED_PER_KEY_MAX: usize = 64;
-/// What a mailbox with its card takes on the disk at most.
+/// Maximum disk space of a mailbox with its card.
 const CARD_BYTES: u64 = 16 * 1024;
 
-/// What became of a proof.
+/// The outcome of registering a mailbox after a proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Registered {
-    /// The mailbox was known.
+    /// The mailbox already existed.
     Again(UnixMillis),
     /// The mailbox is new.
     New(UnixMillis),
-    /// The mailbox is new and there is no place for it (RLY-32).
+    /// The mailbox is new, and there is no slot for it (RLY-32).
     NoPlace,
 }
 
-/// One transaction with what it knows so far.
+/// One transaction and its cached state.
 pub struct Batch<'g> {
     group: Box<dyn Group + 'g>,
     now: UnixMillis,
     quotas: Quotas,
     totals: Totals,
     room: Room,
-    /// Who holds how much, where that is told apart.
+    /// Per-origin usage, if fair shares are enforced.
     shares: Option<Ledger<'g>>,
-    /// Whether something was cleared away.
+    /// True if a sweep has deleted anything.
     has_swept: bool,
-    /// By how many more envelopes wait for their owners than before.
+    /// Net change in the number of envelopes waiting for their owners.
     waiting: i64,
     ids: BTreeMap<MailboxKey, Option<MailboxId>>,
     mailboxes: BTreeMap<MailboxId, Mailbox>,
@@ -66,10 +66,11 @@ pub struct Batch<'g> {
 }
 
 impl<'g> Batch<'g> {
-    /// Begins with an open group. `now` is the relay's clock.
+    /// Starts a batch on an open group. `now` is the relay's clock.
     ///
     /// # Errors
-    /// [`StoreError`], here and in all methods: the batch is to be dropped then.
+    ///
+    /// [`StoreError`], here and in all other methods. The batch must then be dropped.
     pub fn begin(
         mut group: Box<dyn Group + 'g>,
         now: UnixMillis,
@@ -92,16 +93,17 @@ impl<'g> Batch<'g> {
         })
     }
 
-    /// The same, in which nobody has more than their share.
+    /// Enforces per-origin fair shares in this batch.
     #[must_use]
     pub fn with_shares(mut self, shares: &'g mut Shares) -> Self {
         self.shares = Some(Ledger::new(shares));
         self
     }
 
-    /// Takes an envelope or refuses it (spec/relay.md, 3.1).
+    /// Stores or refuses an envelope (spec/relay.md, 3.1).
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn deposit(&mut self, incoming: &Incoming) -> Result<Outcome, StoreError> {
         let (envelope, now) = (&incoming.envelope, self.now);
@@ -132,7 +134,7 @@ impl<'g> Batch<'g> {
         let has_share = shares.is_none_or(|shares| shares.has_room(id, cost, held, &quotas));
         let mailbox = self.mailbox(id);
         let class = mailbox.class_of(envelope, &incoming.stamp);
-        // Said as of a mailbox that is full: strangers learn nothing of it (RLY-19).
+        // Refuse as for a full mailbox, so that strangers learn nothing about it (RLY-19).
         // req: RLY-79, RLY-80
         if !has_share {
             return Ok(Outcome::Refused(class.without_room()));
@@ -153,8 +155,8 @@ impl<'g> Batch<'g> {
         Ok(Outcome::Stored)
     }
 
-    /// Whether a new mailbox may be that of somebody who comes from there. Who comes over the
-    /// onion service leaves the last ones to others.
+    /// True if a client from this origin may register a new mailbox. The last slots are reserved
+    /// for clients that do not use the onion service.
     pub fn has_place_for(&self, origin: Origin) -> bool {
         // req: RLY-73
         if matches!(origin, Origin::Circuit(_))
@@ -166,10 +168,11 @@ impl<'g> Batch<'g> {
         self.shares.as_ref().is_none_or(|shares| shares.has_place(origin, &self.quotas))
     }
 
-    /// The owner of a mailbox has proved itself from there, so what the mailbox holds is part of
-    /// what is held for that address.
+    /// Records that a mailbox's owner has authenticated from `origin`, so that the mailbox counts
+    /// towards that origin's share.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn came_from(&mut self, key: &MailboxKey, origin: Origin) -> Result<(), StoreError> {
         let Some(id) = self.find(key)? else { return Ok(()) };
@@ -180,9 +183,10 @@ impl<'g> Batch<'g> {
         Ok(())
     }
 
-    /// Registers a mailbox whose owner has proved itself.
+    /// Registers a mailbox whose owner has authenticated.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn register(
         &mut self,
@@ -210,9 +214,10 @@ impl<'g> Batch<'g> {
         Ok(Registered::New(until))
     }
 
-    /// Registers a mailbox again if it is known, and finds no place for it if not.
+    /// Renews the registration of an existing mailbox. An unknown one gets no slot.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn renew(
         &mut self,
@@ -226,14 +231,16 @@ impl<'g> Batch<'g> {
         Ok(Registered::Again(mailbox.registered_until))
     }
 
-    /// The owner holds everything up to a sequence that was sent to it.
+    /// Records that the owner has every envelope up to a sequence number that was sent to it.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn acknowledge(&mut self, key: &MailboxKey, up_to: u64) -> Result<(), StoreError> {
         let Some(id) = self.find(key)? else { return Ok(()) };
         let mailbox = self.mailbox(id);
-        // What was never given cannot be held, and would be lost when it comes.
+        // Clamp to the issued sequence numbers. Otherwise future envelopes would be lost on
+        // arrival.
         let (cursor, up_to) = (mailbox.cursor, up_to.min(mailbox.next_seq - 1));
         if up_to <= cursor {
             return Ok(());
@@ -251,9 +258,10 @@ impl<'g> Batch<'g> {
         Ok(())
     }
 
-    /// Forgets every held envelope that these keys purge.
+    /// Deletes every stored envelope that these keys purge.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn purge(&mut self, keys: &[PurgeKey]) -> Result<(), StoreError> {
         for key in keys {
@@ -283,9 +291,10 @@ impl<'g> Batch<'g> {
         Ok(())
     }
 
-    /// Puts a card into a mailbox's drop. The caller has checked the signature.
+    /// Stores a card in a mailbox's drop. The caller has verified the signature.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn put_card(&mut self, put: &PutCard) -> Result<PutCardAnswer, StoreError> {
         let now = self.now;
@@ -313,20 +322,21 @@ impl<'g> Batch<'g> {
         Ok(PutCardAnswer { result: PutCardResult::Stored, seq })
     }
 
-    /// Makes everything durable. Returns the mailboxes that got envelopes, one
-    /// entry for each envelope.
+    /// Makes the batch durable. Returns the mailboxes that received envelopes, one entry per
+    /// envelope.
     ///
     /// # Errors
-    /// As [`Batch::begin`]; then none of it happened.
+    ///
+    /// As [`Batch::begin`]. None of the batch has then taken effect.
     pub fn commit(mut self) -> Result<Vec<MailboxKey>, StoreError> {
         self.flush()?;
-        // What comes in clears away twice as much, or the bytes of what was
-        // acknowledged would wait behind all of it.
+        // Each deposit sweeps two acknowledged envelopes, so that reclaiming space keeps up with
+        // the deposits.
         let share = if self.room.has(CARD_BYTES) { 2 * self.fresh.len() } else { SWEPT_MAX };
         if share > 0 && self.group.sweep_acknowledged(ACKNOWLEDGED_REMEMBERED, share)? > 0 {
             self.has_swept = true;
         }
-        // A relay that rests writes nothing.
+        // An idle relay writes nothing.
         if self.mailboxes.is_empty() && !self.has_swept {
             return Ok(self.fresh);
         }
@@ -339,30 +349,30 @@ impl<'g> Batch<'g> {
         Ok(self.fresh)
     }
 
-    /// What all mailboxes have together, this batch included.
+    /// Returns the totals over all mailboxes, including this batch.
     pub const fn totals(&self) -> &Totals {
         &self.totals
     }
 
-    /// How much is taken in still.
+    /// Returns the remaining capacity.
     pub const fn room(&self) -> Room {
         self.room
     }
 
-    /// Takes nothing new in; what makes room is done.
+    /// Refuses all new data. Operations that free space still run.
     pub const fn take_nothing(&mut self) {
         self.room = Room::NONE;
     }
 
-    /// By how many more envelopes wait for their owners than before this batch.
+    /// Returns this batch's net change in the number of waiting envelopes.
     pub const fn waiting(&self) -> i64 {
         self.waiting
     }
 
-    /// Whether there is room for this mailbox's card. One that takes the place of
-    /// another needs none.
+    /// True if there is room for this mailbox's card. Replacing a card needs none.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn has_room_for_card(&mut self, mailbox: &MailboxKey) -> Result<bool, StoreError> {
         if self.room.has(CARD_BYTES) {
@@ -372,7 +382,7 @@ impl<'g> Batch<'g> {
         Ok(self.group.card(id)?.is_some())
     }
 
-    /// After what a mailbox holds has changed.
+    /// Updates the share after a mailbox's size has changed.
     fn count_share(&mut self, id: MailboxId) {
         if let Some(shares) = &mut self.shares
             && let Some(mailbox) = self.mailboxes.get(&id)
@@ -393,7 +403,7 @@ impl<'g> Batch<'g> {
         let id = found.as_ref().map(|(id, _)| *id);
         self.ids.insert(*key, id);
         if let Some((id, mailbox)) = found {
-            // One that was loaded by its number may have changed since.
+            // Keep a copy that was loaded by id, which may have been modified since.
             self.mailboxes.entry(id).or_insert(mailbox);
         }
         Ok(id)
@@ -419,15 +429,16 @@ impl<'g> Batch<'g> {
     }
 }
 
-/// The mailbox key did not sign the drop (RLY-47).
+/// The card drop is not signed by the mailbox key (RLY-47).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the card is not signed by its mailbox key")]
 pub struct CardError;
 
-/// Checks who put a card.
+/// Verifies the signature of a card drop.
 ///
 /// # Errors
-/// [`CardError`] when it was not the mailbox's owner.
+///
+/// [`CardError`] if the mailbox's owner did not sign it.
 pub fn check_card(put: &PutCard) -> Result<(), CardError> {
     let signature = Signature::from_bytes(put.card.signature);
     let verified = card_drop::verify(&put.mailbox, put.card.seq, &put.card.blob, &signature);

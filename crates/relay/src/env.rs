@@ -1,5 +1,4 @@
-//! The clocks and the randomness of a running relay, the one door to both, and what it asks
-//! of the system.
+//! The running relay's only access to clocks and randomness, and its process settings.
 
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -8,33 +7,32 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 
-/// Keeps the relay's keys and what it holds out of the files that a system writes when a
-/// program crashes. To be called first of all.
+/// Disables core dumps, which would contain the relay's keys and data. Call this first.
 #[cfg(unix)]
 pub fn write_no_core_dumps() {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-    // Nothing is written with a limit of one byte. Without any Linux would still hand all of
-    // the memory to a program, where one is set up for that; other systems know none.
+    // A limit of one byte writes nothing. With a limit of zero, Linux would still pipe the whole
+    // memory to a configured core handler. Other systems have no such handlers.
     let current = Some(u64::from(cfg!(target_os = "linux")));
     let maximum = getrlimit(Resource::Core).maximum;
     if setrlimit(Resource::Core, Rlimit { current, maximum }).is_err() {
-        // A service manager may have set a lower one for good.
+        // A service manager may have set a lower hard limit.
         #[cfg(target_os = "linux")]
         let _written =
             rustix::process::set_dumpable_behavior(rustix::process::DumpableBehavior::NotDumpable);
     }
 }
 
-/// Windows writes none unless somebody has set that up for this program.
+/// Does nothing: Windows writes no dumps unless configured to for this binary.
 #[cfg(not(unix))]
 pub const fn write_no_core_dumps() {}
 
-/// Tells the time. Copies tell the same.
+/// A time source. Clones report the same time.
 #[derive(Clone)]
 pub struct Clock(Arc<dyn Fn() -> Now + Send + Sync>);
 
 impl Clock {
-    /// The system's clocks.
+    /// Returns a clock backed by the system's clocks.
     pub fn system() -> Self {
         let start = Instant::now();
         Self::new(move || {
@@ -45,12 +43,12 @@ impl Clock {
         })
     }
 
-    /// One that says what this function does.
+    /// Returns a clock backed by this function.
     pub fn new(clock: impl Fn() -> Now + Send + Sync + 'static) -> Self {
         Self(Arc::new(clock))
     }
 
-    /// Both clocks at this moment.
+    /// Returns the current wall-clock and monotonic time.
     pub fn now(&self) -> Now {
         (self.0)()
     }
@@ -62,17 +60,17 @@ impl fmt::Debug for Clock {
     }
 }
 
-/// Randomness that tasks share.
+/// An entropy source shared between tasks.
 #[derive(Clone)]
 pub struct SharedEntropy(Arc<Mutex<dyn Entropy + Send>>);
 
 impl SharedEntropy {
-    /// From any source.
+    /// Wraps any entropy source.
     pub fn new(entropy: impl Entropy + Send + 'static) -> Self {
         Self(Arc::new(Mutex::new(entropy)))
     }
 
-    /// `N` random bytes.
+    /// Returns `N` random bytes.
     pub fn array<const N: usize>(&self) -> [u8; N] {
         let mut entropy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         entropy::array(&mut *entropy)
@@ -85,13 +83,14 @@ impl fmt::Debug for SharedEntropy {
     }
 }
 
-/// Fills from the operating system's generator.
+/// The operating system's random number generator.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct OsEntropy;
 
 impl Entropy for OsEntropy {
     /// # Panics
-    /// When the system has no randomness. Nothing safe can be done without it.
+    ///
+    /// If the OS provides no randomness. Nothing can be done safely without it.
     fn fill(&mut self, out: &mut [u8]) {
         getrandom::fill(out).expect("the system's generator answers");
     }

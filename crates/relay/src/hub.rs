@@ -1,4 +1,4 @@
-//! Who listens for new envelopes of a mailbox.
+//! Subscriptions to new envelopes in a mailbox.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::watch;
 use tortalk_model::MailboxKey;
 
-/// The streams that wait for envelopes, one for each mailbox at most.
+/// The streams waiting for envelopes, at most one per mailbox.
 #[derive(Debug, Default)]
 pub(crate) struct Hub {
     listeners: Mutex<BTreeMap<MailboxKey, Listener>>,
@@ -20,8 +20,8 @@ struct Listener {
     wake: watch::Sender<u64>,
 }
 
-/// One stream's place in the hub. It ends when it is dropped, or when another
-/// stream of the mailbox takes it.
+/// One stream's subscription. It ends when dropped, or when another stream subscribes to the same
+/// mailbox.
 #[derive(Debug)]
 pub(crate) struct Subscription {
     hub: Arc<Hub>,
@@ -30,12 +30,12 @@ pub(crate) struct Subscription {
     wake: watch::Receiver<u64>,
 }
 
-/// Another stream of the same mailbox has the place now.
+/// Another stream has subscribed to the same mailbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Superseded;
 
 impl Hub {
-    /// Listens for a mailbox. Who listened before is superseded (RLY-34).
+    /// Subscribes to a mailbox, superseding any previous subscriber (RLY-34).
     pub(crate) fn subscribe(self: &Arc<Self>, mailbox: MailboxKey) -> Subscription {
         let number = self.next_number.fetch_add(1, Ordering::Relaxed);
         let mut listeners = self.lock();
@@ -46,7 +46,7 @@ impl Hub {
         Subscription { hub: Arc::clone(self), mailbox, number, wake }
     }
 
-    /// These mailboxes have new envelopes, which are committed.
+    /// Wakes the subscribers of mailboxes with newly committed envelopes.
     pub(crate) fn wake<'a>(&self, mailboxes: impl IntoIterator<Item = &'a MailboxKey>) {
         let listeners = self.lock();
         for mailbox in mailboxes {
@@ -62,8 +62,7 @@ impl Hub {
 }
 
 impl Subscription {
-    /// Waits until the mailbox may have something new. One that came before this
-    /// is called is not missed.
+    /// Waits until the mailbox may have new envelopes. A wake-up before this call is not lost.
     pub(crate) async fn changed(&mut self) -> Result<(), Superseded> {
         self.wake.changed().await.map_err(|_| Superseded)
     }

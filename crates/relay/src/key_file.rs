@@ -1,7 +1,7 @@
-//! The relay's key: a file of its own, which only its owner may read.
+//! The relay's key file, readable only by its owner.
 //!
-//! `layout u8 = 1 ‖ seed 32`. Whoever has it is the relay; losing it means that
-//! every client's pin of this relay is worth nothing.
+//! `layout u8 = 1 ‖ seed 32`. Anyone with the key can impersonate the relay. Losing it invalidates
+//! every client's pin of this relay.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Read as _, Write as _};
@@ -14,63 +14,65 @@ use zeroize::Zeroizing;
 
 use crate::store::sqlite::STORE_FILE;
 
-/// The file in a relay's folder.
+/// Name of the key file in a relay's directory.
 pub const KEY_FILE: &str = "relay.key";
 
-/// Where it is written first, so that a key is there whole or not at all.
+/// Temporary name for writing the key atomically.
 const BESIDE: &str = "relay.key.new";
 
 const LAYOUT: u8 = 1;
 const BYTES: usize = 33;
 
-/// Why there is no key.
+/// An error creating or reading the key.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum KeyFileError {
-    /// There is no file.
+    /// The file does not exist.
     #[error("{}: no relay key found: create one with `tortalk-relay init`", path.display())]
     Missing {
         /// The file.
         path: PathBuf,
     },
-    /// A key is there already.
+    /// A key already exists.
     #[error("{}: a relay key already exists: choose another directory", path.display())]
     Exists {
         /// The file.
         path: PathBuf,
     },
-    /// Others may read it.
+    /// The file is readable by other users.
     #[error("{}: the key is readable by other users: chmod 600 it, or create a new \
              one", path.display())]
     Open {
         /// The file.
         path: PathBuf,
     },
-    /// Not what this program writes.
+    /// The file has an unknown format.
     #[error("{}: not a relay key that this version can read: restore the file", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
     },
-    /// Another process works in the folder.
+    /// Another process has locked the directory.
     #[error("{0}")]
     Locked(#[from] LockError),
-    /// The disk is at fault.
+    /// An I/O error.
     #[error("{}: {reason}", path.display())]
     Io {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         reason: String,
     },
 }
 
-/// Makes a new key in `folder`, which is made too when it is missing.
+/// Generates a new key in `folder`, creating the directory if necessary.
 ///
-/// A file that an earlier try left empty is no key, unless the relay was in use since.
+/// An empty file left by an earlier attempt does not count as a key, unless the relay has been used
+/// since.
 ///
 /// # Errors
-/// [`KeyFileError::Exists`] when there is one; it is never overwritten.
+///
+/// [`KeyFileError::Exists`] if there is a key. It is never overwritten.
 pub fn create(folder: &Path, entropy: &mut dyn Entropy) -> Result<RelaySecret, KeyFileError> {
     let path = folder.join(KEY_FILE);
     let failed = |error: io::Error| fault(&path, &error);
@@ -81,7 +83,7 @@ pub fn create(folder: &Path, entropy: &mut dyn Entropy) -> Result<RelaySecret, K
         Err(error) => Err(error),
     };
     is_free()?;
-    // Somebody else may have made one between the look and the lock.
+    // Another process may have created one between the check and the lock.
     let _lock = DirLock::acquire(folder)?;
     is_free()?;
     let mut bytes = Zeroizing::new([0; BYTES]);
@@ -89,16 +91,16 @@ pub fn create(folder: &Path, entropy: &mut dyn Entropy) -> Result<RelaySecret, K
     bytes[0] = LAYOUT;
     bytes[1..].copy_from_slice(&seed[..]);
     let beside = folder.join(BESIDE);
-    // What is left there of an earlier try may have other rights. Mostly there is nothing.
+    // A leftover from an earlier attempt may have other permissions. Usually there is none.
     let _gone = fs::remove_file(&beside);
     let written = write(&beside, &bytes[..]).and_then(|()| fs::rename(&beside, &path));
     if let Err(error) = written {
-        // It may not even have been made.
+        // The file may not even have been created.
         let _gone = fs::remove_file(&beside);
         return Err(failed(error));
     }
     if cfg!(unix) {
-        // A new name is durable when its folder is.
+        // A rename is durable only after its directory is fsynced.
         File::open(folder).and_then(|folder| folder.sync_all()).map_err(failed)?;
     }
     Ok(RelaySecret::from_seed(*seed))
@@ -125,7 +127,8 @@ fn fault(path: &Path, error: &io::Error) -> KeyFileError {
 /// Reads the key in `folder`.
 ///
 /// # Errors
-/// [`KeyFileError`] when it is missing, damaged or readable by others.
+///
+/// [`KeyFileError`] if it is missing, damaged or readable by others.
 pub fn read(folder: &Path) -> Result<RelaySecret, KeyFileError> {
     let path = folder.join(KEY_FILE);
     let failed = |error: io::Error| match error.kind() {
@@ -144,7 +147,7 @@ pub fn read(folder: &Path) -> Result<RelaySecret, KeyFileError> {
             let seed = Zeroizing::new(<[u8; 32]>::try_from(seed).expect("32 bytes"));
             Ok(RelaySecret::from_seed(*seed))
         }
-        // What a full disk or a crash has left of a key that was never used.
+        // The remains of a key that was never used, after a full disk or a crash.
         _ if bytes.iter().all(|byte| *byte == 0) && !folder.join(STORE_FILE).exists() => {
             Err(KeyFileError::Missing { path })
         }
@@ -224,7 +227,7 @@ mod tests {
         for bytes in [&[][..], &[0; 33]] {
             let folder = tempfile::tempdir().expect("a folder");
             let path = folder.path().join(KEY_FILE);
-            // As a full disk or a loss of power left it.
+            // As left by a full disk or a power failure.
             write(&path, bytes).expect("our own folder");
             fs::write(folder.path().join(BESIDE), [7; 99]).expect("our own folder");
             let missing = KeyFileError::Missing { path: path.clone() };

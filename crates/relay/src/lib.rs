@@ -1,16 +1,15 @@
-//! The torTalk relay: holds envelopes and sealed cards for mailboxes until
-//! their owners fetch them (spec/relay.md).
+//! The torTalk relay: stores envelopes and sealed cards for mailboxes until their owners fetch them
+//! (spec/relay.md).
 //!
-//! It never opens an envelope and has no library in its tree that could; it
-//! never speaks before the disk has what it says; and it never writes an
-//! address, a key or an id of a client into a log.
+//! It never opens an envelope, and has no dependency that could. It never responds before the data
+//! is durable, and never logs a client's address, key or id.
 //!
-//! - [`rules`]: the decisions, free of sockets, clocks and gRPC
-//! - [`store`]: where things are kept: a trait, and SQLite behind it
-//! - [`engine`]: the rules applied to one transaction of a store
-//! - [`service`]: the gRPC service over them
-//! - [`server`]: listening, TLS, limits of connections, draining
-//! - [`program`]: all of it, from the options on
+//! - [`rules`]: the policy decisions, free of sockets, clocks and gRPC
+//! - [`store`]: the storage trait and its SQLite implementation
+//! - [`engine`]: the rules applied to one store transaction
+//! - [`service`]: the gRPC service on top of them
+//! - [`server`]: listening, TLS, connection limits and draining
+//! - [`program`]: the options, and the wiring of all of the above
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

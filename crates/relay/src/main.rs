@@ -1,7 +1,7 @@
-//! The program `tortalk-relay`.
+//! The `tortalk-relay` binary.
 #![forbid(unsafe_code)]
 
-// Under the fuzzer hashes stand in for signatures and seals.
+// In fuzzing builds, hashes replace signatures and seals.
 #[cfg(fuzzing)]
 compile_error!("the shipped binary must not be built with cfg(fuzzing)");
 
@@ -76,8 +76,7 @@ fn restored(folder: &Path) -> Result<(), Failure> {
     Ok(say("new epoch")?)
 }
 
-/// What this relay does goes to standard error. Libraries stay silent: they log
-/// addresses.
+/// Logs this crate's events to stderr. Libraries are silenced, because they log addresses.
 fn start_logs(verbose: bool) {
     let level = if verbose { "debug" } else { "info" };
     tracing_subscriber::fmt()
@@ -85,7 +84,7 @@ fn start_logs(verbose: bool) {
         .with_writer(std::io::stderr)
         .with_ansi(false)
         .with_target(false)
-        // Where nobody reads what is said, nobody reads that either, and it panics.
+        // If stderr is closed, reporting that error would fail too, and panic.
         .log_internal_errors(false)
         .init();
 }

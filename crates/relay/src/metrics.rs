@@ -1,4 +1,4 @@
-//! Counters without names: what happened how often, never to whom.
+//! Aggregate counters. They never identify a client.
 
 use std::fmt::Write as _;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -7,7 +7,7 @@ use tortalk_rpc::DepositRefusal;
 
 use crate::rules::sync::Outcome;
 
-/// Everything that is counted.
+/// The relay's metrics.
 #[derive(Debug, Default)]
 pub struct Metrics {
     pub(crate) connections: AtomicU64,
@@ -50,17 +50,17 @@ impl Metrics {
         }
     }
 
-    /// Bytes of envelopes and cards that are held.
+    /// Returns the stored bytes of envelopes and cards.
     pub fn held_bytes(&self) -> u64 {
         self.held_bytes.load(Ordering::Relaxed)
     }
 
-    /// Mailboxes that are registered.
+    /// Returns the number of registered mailboxes.
     pub fn mailboxes(&self) -> u64 {
         self.mailboxes.load(Ordering::Relaxed)
     }
 
-    /// The counters as lines of text, as monitoring programs read them.
+    /// Renders the counters in the text format that monitoring tools read.
     pub fn render(&self) -> String {
         let mut text = String::new();
         for (name, counter) in [

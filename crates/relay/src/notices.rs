@@ -1,5 +1,5 @@
-//! What the operator is told of the store: once when something is wrong, however
-//! often it fails, and once when that is over.
+//! Deduplicated logging of store problems: one line when a problem starts, however often it recurs,
+//! and one when it ends.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -7,17 +7,17 @@ use std::time::Duration;
 
 use tortalk_model::MonoMillis;
 
-/// What was not seen for this long is over. Long enough that a relay at its limit
-/// does not say so again with every message that is fetched.
+/// A problem is over once it has not recurred for this long. Long enough that a relay at its limit
+/// does not log again after every fetched message.
 const OVER_AFTER: Duration = Duration::from_secs(60);
 
-/// What is wrong now: each line, and when it was true last. There are as many as
-/// the program has words for.
+/// The active problems, each with the time it last occurred. Bounded by the number of distinct
+/// messages in the code.
 #[derive(Debug, Default)]
 pub(crate) struct Notices(Mutex<BTreeMap<String, MonoMillis>>);
 
 impl Notices {
-    /// The store failed.
+    /// Logs a store failure.
     pub(crate) fn failed(&self, error: &impl std::fmt::Display, now: MonoMillis) {
         let line = format!("storage error: {error}");
         if self.is_new(&line, now) {
@@ -25,14 +25,14 @@ impl Notices {
         }
     }
 
-    /// Something is short, and the relay takes less than it could.
+    /// Logs a resource shortage that makes the relay accept less.
     pub(crate) fn short(&self, line: &str, now: MonoMillis) {
         if self.is_new(line, now) {
             tracing::warn!("{line}");
         }
     }
 
-    /// Something was done as it ought to be.
+    /// Records a successful operation, and logs if all problems are over.
     pub(crate) fn works(&self, now: MonoMillis) {
         if self.is_over(now) {
             tracing::info!("storage has recovered and is accepting messages again");
@@ -66,7 +66,7 @@ mod tests {
         assert!(!notices.is_over(at(0)), "nothing was wrong");
         assert!(notices.is_new("full", at(0)));
         for second in 1..500 {
-            // Some of it works all the time.
+            // Some operations keep succeeding in between.
             assert!(!notices.is_over(at(second)) && !notices.is_new("full", at(second)));
         }
         assert!(notices.is_new("damaged", at(500)));

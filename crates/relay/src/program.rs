@@ -1,4 +1,4 @@
-//! What the program does when it serves: its options, and from its folder to the last byte.
+//! The `run` command: its options and the relay's whole life cycle.
 
 use std::error::Error;
 use std::io::Write as _;
@@ -26,10 +26,10 @@ mod unused;
 
 use certificate::{Hangup, Place, keep_fresh};
 
-/// Where a relay listens that is told nothing.
+/// The default listen address.
 const LISTEN: &str = "127.0.0.1:8443";
 
-/// `Sync` streams for each connection that there may be. A client needs one.
+/// `Sync` streams allowed per permitted connection. A client needs one.
 const SYNC_STREAMS: usize = 2;
 
 /// Why a program has ended, in a line for people.
@@ -112,15 +112,16 @@ pub struct Run {
     pub verbose: bool,
 }
 
-/// From one to a pebibyte, in MiB.
+/// Returns a parser for sizes in MiB, from one to a pebibyte.
 fn mebibytes() -> RangedU64ValueParser<u64> {
     clap::value_parser!(u64).range(1..=1 << 30)
 }
 
-/// Serves until a signal asks for the end. `started` is handed the relay before it serves.
+/// Serves until a stop signal. `started` receives the relay before it starts serving.
 ///
 /// # Errors
-/// What failed, in a line for people.
+///
+/// A one-line, human-readable description of the failure.
 pub fn run(
     options: &Run,
     clock: Clock,
@@ -213,7 +214,7 @@ pub fn run(
         }
         Ok::<_, Failure>(thread)
     })?;
-    // Drops every task and with them the last copies of the relay.
+    // Drops every task, and with them the last handles to the relay.
     runtime.shutdown_timeout(Duration::from_secs(1));
     thread.join();
     tracing::info!("stopped");
@@ -225,7 +226,7 @@ async fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
     bound.map_err(|error| format!("cannot listen on {address}: {error}").into())
 }
 
-/// Ends when somebody asks this process to stop.
+/// Returns a future that completes on a stop signal.
 #[cfg(unix)]
 fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     use tokio::signal::unix::{SignalKind, signal};
@@ -239,21 +240,22 @@ fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     })
 }
 
-/// Ends when somebody asks this process to stop.
+/// Returns a future that completes on a stop signal.
 #[cfg(not(unix))]
 fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     Ok(async {
-        // Without it the process can only be killed, which it survives.
+        // Without a handler the process can only be killed, which loses no data.
         if tokio::signal::ctrl_c().await.is_err() {
             std::future::pending::<()>().await;
         }
     })
 }
 
-/// One line for whoever has started this program.
+/// Writes a line to stdout for the parent process or operator.
 ///
 /// # Errors
-/// When nobody takes it.
+///
+/// If stdout cannot be written.
 pub fn say(line: &str) -> std::io::Result<()> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")?;

@@ -1,4 +1,4 @@
-//! Readers beside the writer, a few for all streams.
+//! A small pool of store readers, shared by all streams.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -9,7 +9,7 @@ use crate::notices::Notices;
 use crate::store::{Reader, StoreError};
 use crate::writer::Unavailable;
 
-/// A few connections that read.
+/// A pool of read connections.
 #[derive(Clone)]
 pub(crate) struct Readers {
     idle: Arc<Mutex<Vec<Box<dyn Reader>>>>,
@@ -18,7 +18,7 @@ pub(crate) struct Readers {
     clock: Clock,
 }
 
-/// A reader that goes back to the others, also when reading panics.
+/// A checked-out reader, returned to the pool on drop, even after a panic.
 struct Lent {
     reader: Option<Box<dyn Reader>>,
     idle: Arc<Mutex<Vec<Box<dyn Reader>>>>,
@@ -36,7 +36,7 @@ impl Readers {
         Self { idle: Arc::new(Mutex::new(readers)), turns, notices, clock }
     }
 
-    /// Reads on a thread that may wait for the disk.
+    /// Runs a read on a blocking thread.
     pub(crate) async fn read<T: Send + 'static>(
         &self,
         read: impl FnOnce(&mut dyn Reader) -> Result<T, StoreError> + Send + 'static,
@@ -44,7 +44,7 @@ impl Readers {
         let turn = Arc::clone(&self.turns).acquire_owned().await.map_err(|_| Unavailable)?;
         let idle = Arc::clone(&self.idle);
         let task = tokio::task::spawn_blocking(move || {
-            // Dropped after the reader, so that whoever has a turn finds one.
+            // Dropped after the reader, so that a permit holder always finds one.
             let _turn = turn;
             let reader = lock(&idle).pop();
             let mut lent = Lent { reader, idle };

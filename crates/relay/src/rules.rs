@@ -1,15 +1,15 @@
-//! What a relay decides, without sockets, files, clocks or randomness.
+//! The relay's policy, without sockets, files, clocks or randomness.
 //!
-//! Time and random bytes are arguments, so that the service and a simulator
-//! decide alike. Nothing in here knows of gRPC.
+//! Time and random bytes are arguments, so that the service and a simulator decide identically.
+//! Nothing here depends on gRPC.
 //!
-//! - [`config`]: what an operator chooses
-//! - [`quota`]: whether an envelope fits, and which sequence it gets
-//! - [`sync`]: what of a stream of envelopes is taken, and how it is answered
-//! - [`pull`]: an owner's stream: proof, window, acknowledgements
-//! - [`info`]: what the relay says of itself
-//! - [`origin`]: where connections come from, and who counts as one
-//! - [`rate`], [`connections`]: what a stranger may use up
+//! - [`config`]: the operator's configuration
+//! - [`quota`]: admission of an envelope to a mailbox, and its sequence number
+//! - [`sync`]: accepting a stream of envelopes and responding to it
+//! - [`pull`]: an owner's stream: proof, window and acknowledgements
+//! - [`info`]: the relay's self-description
+//! - [`origin`]: classification of clients for limits
+//! - [`rate`], [`connections`]: rate and connection limits for unauthenticated clients
 
 pub mod config;
 pub mod connections;

@@ -1,4 +1,4 @@
-//! Listening, TLS, limits of connections, health, reflection, draining.
+//! The server: listening, TLS, connection limits, health, reflection and draining.
 
 use std::future::Future;
 use std::io;
@@ -25,33 +25,33 @@ pub use metrics::serve_metrics;
 pub use onion::OnionListener;
 pub use tls::{Tls, TlsError, TlsFiles};
 
-/// How far a client may send ahead on one call.
+/// The HTTP/2 flow control window per call.
 const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
-/// How far a client may send ahead on one connection.
+/// The HTTP/2 flow control window per connection.
 const CONNECTION_WINDOW_BYTES: u32 = 512 * 1024;
-/// Names and values of a request's headers.
+/// Maximum size of a request's header names and values.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
-/// A connection that is silent for this long is asked for a sign of life, and
-/// is dead when none comes in as long again.
+/// Keepalive interval and timeout: a silent connection is pinged after this long, and is dead if
+/// the same time passes without a reply.
 const KEEPALIVE: Duration = Duration::from_secs(30);
-/// A call that is no stream is over by then.
+/// Deadline for unary calls.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);
-/// How often what is due is forgotten.
+/// Interval between garbage collection sweeps.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Why a relay does not serve.
+/// An error that stops the relay from serving.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ServeError {
     /// The certificate or its key is not usable.
     #[error(transparent)]
     Tls(#[from] TlsError),
-    /// Nothing can be written any more: a mistake in torTalk.
+    /// The writer has failed permanently, which is a bug in torTalk.
     #[error(
         "an internal error has stopped storage: restart the relay, and report the log lines above"
     )]
     Broken,
-    /// The descriptors of the service are broken: a mistake in torTalk.
+    /// The service descriptors are invalid, which is a bug in torTalk.
     #[error("internal error: {0}")]
     Reflection(#[source] tonic_reflection::server::Error),
     /// The sockets failed.
@@ -59,20 +59,20 @@ pub enum ServeError {
     Transport(#[source] tonic::transport::Error),
 }
 
-/// Where clients come in.
+/// The listeners that clients connect to.
 #[derive(Default)]
 pub struct Doors {
-    /// A port, with TLS or without.
+    /// A TCP port, with or without TLS.
     pub port: Option<(TcpListener, Option<Tls>)>,
     /// The relay's own onion service. Tor encrypts, so there is no TLS.
     pub onion: Option<OnionListener>,
 }
 
-/// Serves on a port until `stop` is ready, and then for `grace` at most until all
-/// calls have ended in order.
+/// Serves on a port until `stop` completes, then drains calls for up to `grace`.
 ///
 /// # Errors
-/// [`ServeError`] when it cannot begin or the sockets fail.
+///
+/// [`ServeError`] if it cannot start or the sockets fail.
 pub async fn serve(
     relay: Relay,
     listener: TcpListener,
@@ -84,10 +84,11 @@ pub async fn serve(
     serve_doors(relay, Doors { port: Some((listener, tls)), onion: None }, grace, stop).await
 }
 
-/// As [`serve`], wherever clients come in.
+/// Like [`serve`], on any combination of listeners.
 ///
 /// # Errors
-/// [`ServeError`] when it cannot begin or the sockets fail.
+///
+/// [`ServeError`] if it cannot start or the sockets fail.
 pub async fn serve_doors(
     relay: Relay,
     doors: Doors,
@@ -145,7 +146,7 @@ pub async fn serve_doors(
     served
 }
 
-/// What holds for every connection.
+/// Returns a server with the settings for every connection.
 fn server() -> Server {
     Server::builder()
         .initial_stream_window_size(STREAM_WINDOW_BYTES)
@@ -158,16 +159,17 @@ fn server() -> Server {
         .timeout(CALL_TIMEOUT)
 }
 
-/// Ends when the relay is to stop.
+/// Completes when the relay should stop.
 async fn come(mut stopping: watch::Receiver<bool>) {
-    // Without a sender nothing is served any more.
+    // A dropped sender also means that serving has ended.
     let _gone = stopping.wait_for(|stopping| *stopping).await;
 }
 
-/// Opens the port.
+/// Binds the port.
 ///
 /// # Errors
-/// What the system says when it cannot.
+///
+/// The OS error if binding fails.
 pub async fn bind(address: SocketAddr) -> io::Result<TcpListener> {
     TcpListener::bind(address).await
 }

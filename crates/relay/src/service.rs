@@ -1,4 +1,4 @@
-//! The gRPC service: moves messages between streams, rules and store.
+//! The gRPC service, which connects the streams, the rules and the store.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
@@ -38,16 +38,16 @@ mod pull;
 mod sync;
 mod turns;
 
-/// Readers beside the writer.
+/// Number of read connections, in addition to the writer.
 const READERS: usize = 2;
-/// What a `Purge` counts in calls (RLY-61).
+/// The rate limit cost of a `Purge`, in calls (RLY-61).
 const PURGE_CALLS: u32 = 4;
-/// Bytes of envelopes on their way to owners, for all streams.
+/// Maximum bytes of envelopes in flight to owners, across all streams.
 const SENDING_BYTES: usize = 64 * 1024 * 1024;
-/// The largest message that is read at all.
+/// Maximum size of a request message.
 pub(crate) const MESSAGE_BYTES_MAX: usize = 128 * 1024;
 
-/// What a relay needs besides its configuration.
+/// A relay's dependencies other than its configuration.
 #[derive(Debug, Clone)]
 pub struct Environment {
     /// Its clocks.
@@ -56,14 +56,14 @@ pub struct Environment {
     pub entropy: SharedEntropy,
 }
 
-/// The service. Copies are the same relay.
+/// The relay service. Clones refer to the same relay.
 #[derive(Clone)]
 pub struct Relay {
     shared: Arc<Shared>,
 }
 
 pub(crate) struct Shared {
-    /// Names join it while the relay runs; quotas and bounds stay.
+    /// Authorities can be added at run time; quotas and bounds are fixed.
     config: RwLock<Arc<Config>>,
     bounds: Bounds,
     secret: RelaySecret,
@@ -77,9 +77,9 @@ pub(crate) struct Shared {
     streams: AtomicU64,
     sync_streams: Arc<Turns>,
     pull_streams: Places,
-    /// Room for envelopes that wait for the disk, in bytes.
+    /// Byte budget for envelopes queued for writing.
     waiting: Arc<Semaphore>,
-    /// Room for envelopes on their way out, in bytes.
+    /// Byte budget for outgoing envelopes.
     sending: Arc<Semaphore>,
     ends: Ends,
 }
@@ -89,14 +89,14 @@ struct Meters {
     mailboxes: Meter,
 }
 
-/// The thread that writes. It ends when the relay's last copy is dropped.
+/// The writer thread. It exits when the last handle to the relay is dropped.
 #[derive(Debug)]
 pub struct WriterThread(std::thread::JoinHandle<()>);
 
 impl WriterThread {
-    /// Waits until everything that was handed over is done.
+    /// Waits until all submitted jobs are done.
     pub fn join(self) {
-        // A panic there was reported by the panic hook; nothing is left to do.
+        // The panic hook has already reported any panic in it.
         drop(self.0.join());
     }
 }
@@ -105,7 +105,8 @@ impl Relay {
     /// Starts a relay on a store.
     ///
     /// # Errors
-    /// [`StoreError`] when the store cannot be opened.
+    ///
+    /// [`StoreError`] if the store cannot be opened.
     pub fn start(
         backend: &impl Backend,
         config: Config,
@@ -161,12 +162,12 @@ impl Relay {
         Ok((Self { shared: Arc::new(shared) }, WriterThread(thread)))
     }
 
-    /// Ends all streams in order: what came is answered, nothing more is taken.
+    /// Ends all streams gracefully: received requests are answered, and no more are read.
     pub fn drain(&self) {
         self.shared.ends.stop();
     }
 
-    /// Clients may dial this relay under one more address from now on.
+    /// Adds an address that clients may use to dial this relay.
     pub fn add_authority(&self, authority: Authority) {
         self.shared.configure(|config| {
             if !config.authorities.contains(&authority) {
@@ -175,32 +176,32 @@ impl Relay {
         });
     }
 
-    /// Clients are told of this onion service from now on.
+    /// Advertises this onion service to clients from now on.
     pub fn name_onion(&self, public: [u8; 32], port: u16) {
         self.shared.configure(|config| config.onion = Some((public, port)));
     }
 
-    /// The relay's counters.
+    /// Returns the relay's metrics.
     pub fn metrics(&self) -> Arc<Metrics> {
         Arc::clone(&self.shared.metrics)
     }
 
-    /// What strangers may use up.
+    /// Returns the resource limits for unauthenticated clients.
     pub fn bounds(&self) -> &Bounds {
         &self.shared.bounds
     }
 
-    /// The relay's clocks.
+    /// Returns the relay's clocks.
     pub fn clock(&self) -> &Clock {
         &self.shared.environment.clock
     }
 
-    /// Ends when this relay cannot write any more. It is of no use then.
+    /// Completes when the writer has failed, after which the relay is unusable.
     pub(crate) async fn broken(&self) {
         self.shared.jobs.gone().await;
     }
 
-    /// Forgets what is due, all of it, and notices a clock that was set.
+    /// Deletes everything that is due, and detects a jump of the wall clock.
     pub async fn sweep(&self) {
         self.shared.ends.notice_clock(self.clock().now());
         while let Ok(crate::engine::Sweep::More) = self.shared.jobs.ask(Job::Sweep).await {}
@@ -208,7 +209,7 @@ impl Relay {
 }
 
 impl Shared {
-    /// The configuration as it is now.
+    /// Returns the current configuration.
     fn config(&self) -> Arc<Config> {
         Arc::clone(&self.config.read().unwrap_or_else(PoisonError::into_inner))
     }
@@ -217,7 +218,7 @@ impl Shared {
         change(Arc::make_mut(&mut self.config.write().unwrap_or_else(PoisonError::into_inner)));
     }
 
-    /// Counts a call, or refuses it.
+    /// Charges a call against the rate limits, or refuses it.
     fn admit(&self, peer: &Peer, calls: u32) -> Result<(), Status> {
         let now = self.environment.clock.now().mono;
         let admitted = self.meters().calls.take(peer.origin(), calls, now);
@@ -229,7 +230,7 @@ impl Shared {
         Ok(())
     }
 
-    /// Whether a source may register one more new mailbox.
+    /// True if the rate limits allow this origin another new mailbox.
     fn admit_mailbox(&self, origin: Origin) -> bool {
         let now = self.environment.clock.now().mono;
         self.meters().mailboxes.take(origin, 1, now)

@@ -1,12 +1,10 @@
-//! Where a relay keeps things: a trait, so that operators who outgrow one
-//! machine can put another database behind it, and so that one set of tests
-//! holds for all (`tests/contract`).
+//! The relay's storage interface. It is a trait so that operators who outgrow one host can use
+//! another database, and so that one test suite covers all implementations (`tests/contract`).
 //!
-//! A [`Writer`] opens [`Group`]s, one transaction each. What a group did is
-//! durable when [`Group::commit`] returns, and not there at all if it never does.
-//! A mailbox that a group has looked at belongs to it until it ends: another
-//! group that wants it waits. So of two sequences of a mailbox the smaller one
-//! is never committed later (RLY-35).
+//! A [`Writer`] opens [`Group`]s, each of which is one transaction. A group's changes are durable
+//! when [`Group::commit`] returns, and absent if it never does. A group locks every mailbox that it
+//! reads until it ends, and other groups wait for it. So a mailbox's sequence numbers are always
+//! committed in order (RLY-35).
 
 use tortalk_keys::Signature;
 use tortalk_model::{Envelope, EnvelopeId, Epoch, MailboxKey, PurgeHash, UnixMillis};
@@ -16,125 +14,128 @@ use crate::rules::quota::{Class, Held, Mailbox};
 
 pub mod sqlite;
 
-/// Why the store did not do what it was asked to.
+/// A storage error.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StoreError {
-    /// The place of the data is at fault.
+    /// The disk or the database failed.
     #[error("{0}")]
     Fault(#[from] tortalk_sqlite::StoreFault),
-    /// It was not opened.
+    /// The store could not be opened.
     #[error("{0}")]
     Open(#[from] tortalk_sqlite::OpenError),
 }
 
-/// The number of a mailbox in one store. Not used outside it.
+/// A mailbox's id within one store. Not used outside it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MailboxId(pub i64);
 
-/// One store: makes writers and readers of it.
+/// A store, which creates its writers and readers.
 pub trait Backend: Send + Sync + 'static {
-    /// Its writers.
+    /// The writer type.
     type Writer: Writer;
-    /// Its readers.
+    /// The reader type.
     type Reader: Reader;
 
-    /// A writer. One process has one; tests have two.
+    /// Opens a writer. A process has one; tests have two.
     ///
     /// # Errors
-    /// When the store cannot be opened.
+    ///
+    /// If the store cannot be opened.
     fn writer(&self) -> Result<Self::Writer, StoreError>;
 
-    /// A reader.
+    /// Opens a reader.
     ///
     /// # Errors
-    /// When the store cannot be opened.
+    ///
+    /// If the store cannot be opened.
     fn reader(&self) -> Result<Self::Reader, StoreError>;
 }
 
 /// Opens transactions.
 pub trait Writer: Send + 'static {
-    /// A transaction that writes. It may wait for another one to end.
+    /// Starts a write transaction. May wait for another one to end.
     ///
     /// # Errors
-    /// When the store does not let one begin.
+    ///
+    /// If the store cannot start one.
     fn group(&mut self) -> Result<Box<dyn Group + '_>, StoreError>;
 }
 
-/// What all mailboxes have together.
+/// Totals over all mailboxes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Totals {
-    /// What all held envelopes cost, in bytes.
+    /// The cost of all stored envelopes, in bytes.
     pub bytes: u64,
-    /// Mailboxes that there are.
+    /// The number of mailboxes.
     pub mailboxes: u64,
-    /// Larger than every sequence of a mailbox that was removed (RLY-36).
+    /// Greater than every sequence number of any removed mailbox (RLY-36).
     pub first_seq: u64,
 }
 
-/// How much the place of the data still takes in.
+/// The remaining storage capacity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Room {
-    /// Until the relay has as much on the disk as it may have, in bytes.
+    /// Bytes until the relay reaches its configured size on disk.
     pub allowed: u64,
-    /// Until there is no more on the disk than its reserve, in bytes. What is
-    /// acknowledged can only be forgotten with some room left.
+    /// Bytes until only the disk's reserve is free. Deleting acknowledged envelopes needs some free
+    /// space.
     pub on_disk: u64,
 }
 
 impl Room {
-    /// Where nothing is short.
+    /// Unlimited capacity.
     pub const ENDLESS: Self = Self { allowed: u64::MAX, on_disk: u64::MAX };
-    /// Where nothing new is taken.
+    /// No capacity for new data.
     pub const NONE: Self = Self { allowed: 0, on_disk: 0 };
 
-    /// Whether so many bytes fit in.
+    /// True if this many bytes fit.
     pub const fn has(&self, bytes: u64) -> bool {
         bytes <= self.allowed && bytes <= self.on_disk
     }
 
-    /// With so many bytes less.
+    /// Subtracts this many bytes.
     pub const fn take(&mut self, bytes: u64) {
         self.allowed = self.allowed.saturating_sub(bytes);
         self.on_disk = self.on_disk.saturating_sub(bytes);
     }
 }
 
-/// An envelope as the store knows it, without its bytes.
+/// An envelope's metadata, without its content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Row {
     /// Its mailbox.
     pub mailbox: MailboxId,
-    /// Its sequence.
+    /// Its sequence number.
     pub seq: u64,
-    /// Who sent it; `None` when it was purged and only its id is remembered.
+    /// Its sender's class; `None` for the tombstone of a purged envelope.
     pub class: Option<Class>,
-    /// What it costs, in bytes.
+    /// Its cost in bytes.
     pub cost: u64,
 }
 
-/// Sums over a range of a mailbox's sequences.
+/// Sums over a range of a mailbox's sequence numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Sums {
     /// Stamped envelopes.
     pub stamped: Held,
     /// Unstamped envelopes.
     pub strangers: Held,
-    /// Purged envelopes that are remembered.
+    /// Tombstones of purged envelopes.
     pub purged: u64,
 }
 
-/// What lies in a mailbox's drop.
+/// The contents of a mailbox's card drop.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredCard {
-    /// The drop as it was put.
+    /// The drop as it was submitted.
     pub card: CardDrop,
-    /// When.
+    /// The time at which it was stored.
     pub put_at: UnixMillis,
 }
 
 impl StoredCard {
-    /// The signature as a value of the keys crate.
+    /// Returns the signature as the keys crate's type.
     pub const fn signature(&self) -> Signature {
         Signature::from_bytes(self.card.signature)
     }
@@ -143,41 +144,41 @@ impl StoredCard {
 /// A transaction.
 ///
 /// # Errors
-/// Every method fails with a [`StoreError`]; the group is then to be dropped,
-/// and nothing of it happened.
+///
+/// Every method can fail with a [`StoreError`]. The group must then be dropped, and none of it
+/// takes effect.
 #[allow(clippy::missing_errors_doc)]
 pub trait Group {
-    /// A mailbox with its number, or `None` when there is none. The group owns
-    /// it from here on.
+    /// Looks up a mailbox and its id, and locks it for this group. Returns `None` if it does not
+    /// exist.
     fn find(&mut self, key: &MailboxKey) -> Result<Option<(MailboxId, Mailbox)>, StoreError>;
 
-    /// A mailbox by its number, which this store gave.
+    /// Loads a mailbox by an id that this store issued.
     fn load(&mut self, id: MailboxId) -> Result<Mailbox, StoreError>;
 
-    /// Makes a mailbox that is not there.
+    /// Creates a mailbox that does not exist yet.
     fn create(&mut self, key: &MailboxKey, mailbox: &Mailbox) -> Result<MailboxId, StoreError>;
 
-    /// Writes what is known about a mailbox.
+    /// Writes a mailbox's state.
     fn save(&mut self, id: MailboxId, mailbox: &Mailbox) -> Result<(), StoreError>;
 
-    /// Removes a mailbox with its drop and all that is remembered of it.
+    /// Removes a mailbox with its drop and all of its tombstones.
     fn remove(&mut self, id: MailboxId) -> Result<(), StoreError>;
 
-    /// What all mailboxes have together.
+    /// Returns the totals over all mailboxes.
     fn totals(&mut self) -> Result<Totals, StoreError>;
 
-    /// Writes them.
+    /// Writes the totals.
     fn save_totals(&mut self, totals: &Totals) -> Result<(), StoreError>;
 
-    /// How much is taken in still when all mailboxes may hold `total` bytes
-    /// together. Everything that is on the disk counts, also what waits to be
-    /// forgotten.
+    /// Returns the remaining capacity, given a limit of `total` bytes for all mailboxes. Everything
+    /// on disk counts, including data awaiting deletion.
     fn room(&mut self, total: u64) -> Result<Room, StoreError>;
 
-    /// Whether this envelope is held or remembered.
+    /// True if this envelope is stored or has a tombstone.
     fn knows(&mut self, id: &EnvelopeId, purge: &PurgeHash) -> Result<bool, StoreError>;
 
-    /// Keeps an envelope.
+    /// Stores an envelope.
     fn insert(
         &mut self,
         mailbox: MailboxId,
@@ -187,61 +188,59 @@ pub trait Group {
         envelope: &Envelope,
     ) -> Result<(), StoreError>;
 
-    /// Sums over the sequences above `after` up to and with `up_to`.
+    /// Sums the envelopes with sequence numbers from `after` (exclusive) to `up_to` (inclusive).
     fn sums(&mut self, mailbox: MailboxId, after: u64, up_to: u64) -> Result<Sums, StoreError>;
 
-    /// The envelopes, not purged ones, with this purge hash; at most `limit`.
+    /// Returns up to `limit` unpurged envelopes with this purge hash.
     fn with_purge_hash(&mut self, hash: &PurgeHash, limit: usize) -> Result<Vec<Row>, StoreError>;
 
-    /// Forgets the bytes of an envelope and remembers its id.
+    /// Deletes an envelope's content and leaves a tombstone with its id.
     fn forget_content(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError>;
 
-    /// Forgets an envelope altogether.
+    /// Deletes an envelope entirely.
     fn forget(&mut self, mailbox: MailboxId, seq: u64) -> Result<(), StoreError>;
 
-    /// Forgets the bytes of acknowledged envelopes, and all but the newest
-    /// `remembered` acknowledged ones of each mailbox altogether. Does about
-    /// `limit` of them and says how many it did.
+    /// Deletes the content of acknowledged envelopes, and the tombstones of all but the newest
+    /// `remembered` per mailbox. Processes about `limit` envelopes and returns the count.
     fn sweep_acknowledged(&mut self, remembered: u64, limit: usize) -> Result<usize, StoreError>;
 
-    /// Forgets altogether what expired before `before`, at most `limit`, and says
-    /// what that was.
+    /// Entirely deletes up to `limit` envelopes that expired before `before`, and returns them.
     fn take_expired(&mut self, before: UnixMillis, limit: usize) -> Result<Vec<Row>, StoreError>;
 
-    /// Mailboxes that hold nothing and whose registration ended by `now`.
+    /// Returns empty mailboxes whose registration had expired by `now`.
     fn lapsed(&mut self, now: UnixMillis, limit: usize) -> Result<Vec<MailboxId>, StoreError>;
 
-    /// What lies in a drop.
+    /// Returns the contents of a drop.
     fn card(&mut self, mailbox: MailboxId) -> Result<Option<StoredCard>, StoreError>;
 
-    /// Puts a card into a drop.
+    /// Stores a card in a drop.
     fn put_card(&mut self, mailbox: MailboxId, card: &StoredCard) -> Result<(), StoreError>;
 
     /// Empties drops that were filled before `before`.
     fn sweep_cards(&mut self, before: UnixMillis, limit: usize) -> Result<usize, StoreError>;
 
-    /// Makes all of it durable.
+    /// Makes the transaction durable.
     fn commit(self: Box<Self>) -> Result<(), StoreError>;
 }
 
-/// An envelope on its way to the owner.
+/// An envelope queued for its owner.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Queued {
-    /// Its sequence.
+    /// Its sequence number.
     pub seq: u64,
     /// Its bytes.
     pub envelope: EnvelopeBytes,
 }
 
-/// Reads what is committed.
+/// Reads committed data.
 #[allow(clippy::missing_errors_doc)]
 pub trait Reader: Send + 'static {
-    /// This life of the store.
+    /// Returns the store's epoch.
     fn epoch(&mut self) -> Result<Epoch, StoreError>;
 
-    /// Held envelopes above `after` and above the mailbox's cursor, in ascending
-    /// sequence: at most `count`, and no more than `bytes` of them, but one at
-    /// least if `bytes` has room for it.
+    /// Returns the stored envelopes above both `after` and the mailbox's cursor, in ascending
+    /// order. They number at most `count` and total at most `bytes`, but include at least one if it
+    /// fits in `bytes`.
     fn queued(
         &mut self,
         mailbox: &MailboxKey,
@@ -250,12 +249,12 @@ pub trait Reader: Send + 'static {
         bytes: usize,
     ) -> Result<Vec<Queued>, StoreError>;
 
-    /// What lies in a mailbox's drop.
+    /// Returns the contents of a mailbox's drop.
     fn card(&mut self, mailbox: &MailboxKey) -> Result<Option<StoredCard>, StoreError>;
 
-    /// What all mailboxes have together.
+    /// Returns the totals over all mailboxes.
     fn totals(&mut self) -> Result<Totals, StoreError>;
 
-    /// Envelopes that wait for their owners.
+    /// Returns the number of envelopes waiting for their owners.
     fn waiting(&mut self) -> Result<u64, StoreError>;
 }

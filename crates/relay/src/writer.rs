@@ -1,10 +1,10 @@
-//! The one thread that writes: takes what is waiting, at most 1,024 pieces, does
-//! it in one transaction, and answers after the commit.
+//! The single writer thread, which does group commit: it takes up to 1,024 queued items, applies
+//! them in one transaction and replies after the commit.
 //!
-//! It waits for nothing else: while it syncs, the next group gathers.
+//! It never waits to fill a group. The next one accumulates during the fsync.
 //!
-//! A group that fails is answered so, and the next one has its turn. Where writing
-//! has gone for good the thread ends, and the relay with it ([`Jobs::gone`]).
+//! A failed group is reported to its callers, and the next one proceeds. If writing fails
+//! permanently, the thread exits and the relay stops ([`Jobs::gone`]).
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -29,26 +29,26 @@ use crate::rules::quota::DepositKey;
 use crate::rules::sync::{Incoming, Outcome};
 use crate::store::{Room, StoreError, Totals, Writer};
 
-/// Jobs that wait for the thread.
+/// Maximum number of queued jobs.
 const WAITING_MAX: usize = 4_096;
-/// Bytes of envelopes in one transaction, about: what a disk has to have room for
-/// twice, in the log and in the file.
+/// Approximate bytes of envelopes per transaction. The disk needs room for this twice, in the WAL
+/// and in the file.
 const GROUP_BYTES: usize = 8 * 1024 * 1024;
-/// Groups in a row that end with a panic before the thread gives up.
+/// Number of consecutive panicking groups after which the thread exits.
 const PANICS_MAX: usize = 3;
 
-/// Nothing of it happened: the store failed, or the relay stops.
+/// The job had no effect, because the store failed or the relay is stopping.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the relay is temporarily unavailable")]
 pub(crate) struct Unavailable;
 
 pub(crate) type Reply<T> = oneshot::Sender<Result<T, Unavailable>>;
 
-/// Something to write.
+/// A write request.
 pub(crate) enum Job {
     Deposits(Deposits),
     Register(MailboxKey, Option<DepositKey>, Origin, Reply<Registered>),
-    /// The same for a mailbox that is known; one that is not finds no place.
+    /// Like registering, but only for an existing mailbox. An unknown one gets no slot.
     Renew(MailboxKey, Option<DepositKey>, Origin, Reply<Registered>),
     Acknowledge(MailboxKey, u64, Reply<()>),
     Purge(Vec<PurgeKey>, Reply<()>),
@@ -58,23 +58,23 @@ pub(crate) enum Job {
 
 /// Envelopes of one stream.
 pub(crate) struct Deposits {
-    /// Tells streams apart.
+    /// The stream's id.
     pub(crate) stream: u64,
     pub(crate) items: Vec<Incoming>,
-    /// The room that they take while they wait.
+    /// Their share of the byte budget, held while they are queued.
     pub(crate) room: OwnedSemaphorePermit,
-    /// Bounded by the window of the stream.
+    /// Bounded by the stream's window.
     pub(crate) reply: mpsc::UnboundedSender<Committed>,
 }
 
-/// What one commit did for one stream.
+/// The result of one commit for one stream.
 #[derive(Debug)]
 pub(crate) struct Committed {
     /// The relay's clock at the commit.
     pub(crate) now: UnixMillis,
-    /// In the order in which they came.
+    /// The outcomes, in arrival order.
     pub(crate) outcomes: Vec<(EnvelopeId, Outcome)>,
-    /// The bytes of these envelopes together.
+    /// The total bytes of these envelopes.
     pub(crate) bytes: usize,
 }
 
@@ -98,31 +98,31 @@ impl Job {
     }
 }
 
-/// Hands jobs to the thread.
+/// A handle for submitting jobs to the thread.
 #[derive(Debug, Clone)]
 pub(crate) struct Jobs(mpsc::Sender<Job>);
 
 impl Jobs {
-    /// Hands a job over, and waits while too many are waiting.
+    /// Submits a job, waiting while the queue is full.
     pub(crate) async fn send(&self, job: Job) -> Result<(), Unavailable> {
         self.0.send(job).await.map_err(|_| Unavailable)
     }
 
-    /// Hands a job over and waits for what became of it.
+    /// Submits a job and waits for its result.
     pub(crate) async fn ask<T>(&self, job: impl FnOnce(Reply<T>) -> Job) -> Result<T, Unavailable> {
         let (reply, answer) = oneshot::channel();
         self.send(job(reply)).await?;
         answer.await.map_err(|_| Unavailable)?
     }
 
-    /// Ends when the thread has ended, which it does by itself only when it cannot
-    /// write any more.
+    /// Completes when the thread has exited, which it does by itself only if it can no longer
+    /// write.
     pub(crate) async fn gone(&self) {
         self.0.closed().await;
     }
 }
 
-/// What the thread works with.
+/// The thread's dependencies.
 pub(crate) struct Context {
     pub(crate) clock: Clock,
     pub(crate) quotas: Quotas,
@@ -131,7 +131,7 @@ pub(crate) struct Context {
     pub(crate) notices: Arc<Notices>,
 }
 
-/// Starts the thread. It ends when every [`Jobs`] is dropped and all is done.
+/// Starts the thread. It exits once every [`Jobs`] is dropped and all jobs are done.
 pub(crate) fn start(writer: impl Writer, context: Context) -> (Jobs, JoinHandle<()>) {
     let (sender, receiver) = mpsc::channel(WAITING_MAX);
     let thread = std::thread::Builder::new()
@@ -164,7 +164,7 @@ fn run(mut writer: impl Writer, context: &Context, mut jobs: mpsc::Receiver<Job>
     }
 }
 
-/// What became of a job, not told yet.
+/// A job's result, before it is sent.
 enum Said {
     Deposits(Vec<Outcome>),
     Registered(Registered),
@@ -175,17 +175,17 @@ enum Said {
     NoRoom,
 }
 
-/// What a group did that is durable.
+/// The durable result of a group.
 struct Written {
     said: Vec<Said>,
     fresh: Vec<MailboxKey>,
     totals: Totals,
-    /// By how many more envelopes wait than before.
+    /// Net change in the number of waiting envelopes.
     waiting: i64,
     room: Room,
 }
 
-/// Why nothing of a group is there.
+/// The reason that a group had no effect.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 enum GroupError {
     #[error("{0}")]
@@ -194,8 +194,7 @@ enum GroupError {
     Panic,
 }
 
-/// Does a group and tells everybody what became of it. Returns whether it came to an
-/// end, good or bad, without a panic.
+/// Writes a group and replies to all of its jobs. Returns true unless it panicked.
 fn write_group(
     writer: &mut impl Writer,
     context: &Context,
@@ -205,14 +204,15 @@ fn write_group(
     let now = context.clock.now();
     let mut written = attempt(writer, context, shares, now.wall, &jobs, true);
     if let Err(error @ GroupError::Store(StoreError::Fault(StoreFault::Full))) = &written {
-        // Others have filled the disk. What makes room writes little, and may do.
+        // Other processes have filled the disk. Operations that free space write little and may
+        // still succeed.
         context.notices.failed(error, now.mono);
         written = attempt(writer, context, shares, now.wall, &jobs, false);
     }
     match written {
         Ok(written) => {
             add(&context.metrics.commits, 1);
-            // One less is added as the largest number, which wraps.
+            // A negative change is added with wrapping.
             add(&context.metrics.waiting, written.waiting.cast_unsigned());
             set(&context.metrics.held_bytes, written.totals.bytes);
             set(&context.metrics.mailboxes, written.totals.mailboxes);
@@ -231,7 +231,7 @@ fn write_group(
     }
 }
 
-/// Does everything in one transaction. Nothing new is taken in unless `takes_new`.
+/// Applies all jobs in one transaction. New data is refused unless `takes_new`.
 fn attempt(
     writer: &mut impl Writer,
     context: &Context,
@@ -240,7 +240,7 @@ fn attempt(
     jobs: &[Job],
     takes_new: bool,
 ) -> Result<Written, GroupError> {
-    // A transaction that unwinds is rolled back, so the writer is as it was before.
+    // Unwinding rolls the transaction back, so the writer's state is unchanged.
     let written = catch_unwind(AssertUnwindSafe(|| {
         let batch = Batch::begin(writer.group()?, now, context.quotas)?;
         let mut batch = batch.with_shares(shares);
@@ -255,7 +255,7 @@ fn attempt(
     Ok(written.map_err(|_| GroupError::Panic)??)
 }
 
-/// Says when the relay is full.
+/// Logs a warning if the relay is full.
 fn note_room(context: &Context, written: &Written, now: MonoMillis) {
     let largest = ENVELOPE_BYTES_MAX as u64;
     let allowed = context.quotas.total_bytes.saturating_sub(written.totals.bytes);
@@ -301,7 +301,7 @@ fn apply(batch: &mut Batch<'_>, job: &Job) -> Result<Said, StoreError> {
     })
 }
 
-/// Tells everybody what became durable. Who has gone is not told.
+/// Sends each job's durable result. Callers that have gone are skipped.
 fn tell(context: &Context, now: UnixMillis, jobs: Vec<Job>, said: Vec<Said>) {
     let mut streams: BTreeMap<u64, (mpsc::UnboundedSender<Committed>, Committed)> = BTreeMap::new();
     for pair in jobs.into_iter().zip(said) {

@@ -1,4 +1,4 @@
-//! PutCard and GetCard.
+//! Messages of the PutCard and GetCard RPCs.
 
 use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::CARD_BLOB_BYTES_MAX;
@@ -7,26 +7,26 @@ use tortalk_wire::{BodyError, BoundedBytes, FieldFault};
 use crate::field::{bounded, fault, fixed};
 use crate::v1;
 
-/// What lies in a drop, 1..=8,192 bytes.
+/// The sealed card in a drop, 1..=8,192 bytes.
 pub type CardBlob = BoundedBytes<1, CARD_BLOB_BYTES_MAX>;
 
-/// A card for a mailbox's drop. Not verified.
+/// A request to store a card in a mailbox's drop. Not verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PutCard {
     /// The mailbox.
     pub mailbox: MailboxKey,
-    /// What goes into its drop.
+    /// The drop's new contents.
     pub card: CardDrop,
 }
 
-/// What lies in a drop. Not verified.
+/// The contents of a card drop. Not verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CardDrop {
     /// The card's sequence.
     pub seq: u64,
     /// The card, encrypted.
     pub blob: CardBlob,
-    /// Signature by the mailbox over the drawn drop.
+    /// The mailbox key's signature over the specified drop layout.
     pub signature: [u8; 64],
 }
 
@@ -58,21 +58,21 @@ impl From<PutCard> for v1::PutCardRequest {
     }
 }
 
-/// What became of a card.
+/// The response to a card upload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PutCardAnswer {
     /// The outcome.
     pub result: PutCardResult,
-    /// The sequence in the drop now; 0 is none.
+    /// The sequence now in the drop; 0 if it is empty.
     pub seq: u64,
 }
 
-/// The outcome of putting a card.
+/// The outcome of a card upload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PutCardResult {
-    /// It is in the drop.
+    /// The card was stored.
     Stored,
-    /// The drop holds one with this or a larger sequence.
+    /// The drop already holds a card with this or a larger sequence.
     Old,
     /// The mailbox is not registered.
     Unregistered,
@@ -108,10 +108,11 @@ impl From<PutCardAnswer> for v1::PutCardResponse {
     }
 }
 
-/// The mailbox whose drop is asked for.
+/// Returns the mailbox whose drop is requested.
 ///
 /// # Errors
-/// [`BodyError`] when the key does not have 32 bytes.
+///
+/// [`BodyError`] if the key is not 32 bytes long.
 pub fn mailbox_asked(request: &v1::GetCardRequest) -> Result<MailboxKey, BodyError> {
     fixed("GetCardRequest", "mailbox", &request.mailbox)
 }

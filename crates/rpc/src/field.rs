@@ -1,11 +1,11 @@
-//! Fields with a length.
+//! Conversion helpers for length-checked fields.
 
 use tortalk_wire::{BodyError, BoundedBytes, FieldFault};
 
-/// An authority's layout, 5..=68 bytes, unchecked but for its length.
+/// An encoded authority of 5..=68 bytes. Only the length is validated.
 pub type AuthorityBytes = BoundedBytes<5, 68>;
 
-/// A field of exactly the length that its type has.
+/// Converts a fixed-length field.
 pub(crate) fn fixed<'a, T: TryFrom<&'a [u8]>>(
     message: &'static str,
     field: &'static str,
@@ -14,7 +14,7 @@ pub(crate) fn fixed<'a, T: TryFrom<&'a [u8]>>(
     T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(bytes.len())))
 }
 
-/// A field that is empty or of exactly the length that its type has.
+/// Converts a fixed-length field that may be empty.
 pub(crate) fn optional<'a, T: TryFrom<&'a [u8]>>(
     message: &'static str,
     field: &'static str,
@@ -23,7 +23,7 @@ pub(crate) fn optional<'a, T: TryFrom<&'a [u8]>>(
     if bytes.is_empty() { Ok(None) } else { fixed(message, field, bytes).map(Some) }
 }
 
-/// A field of a length within the limits of its type.
+/// Converts a field whose type bounds its length.
 pub(crate) fn bounded<T: TryFrom<Vec<u8>>>(
     message: &'static str,
     field: &'static str,
@@ -33,7 +33,7 @@ pub(crate) fn bounded<T: TryFrom<Vec<u8>>>(
     T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(found)))
 }
 
-/// A number that fits into 16 bits.
+/// Converts a number that must fit in 16 bits.
 pub(crate) fn u16_of(
     message: &'static str,
     field: &'static str,
@@ -42,7 +42,7 @@ pub(crate) fn u16_of(
     u16::try_from(number).map_err(|_| fault(message, field, FieldFault::Range(number.into())))
 }
 
-/// A message that has to be there.
+/// Unwraps a required submessage.
 pub(crate) fn present<T>(
     message: &'static str,
     field: &'static str,

@@ -1,4 +1,4 @@
-//! GetInfo.
+//! Messages of the GetInfo RPC.
 
 use tortalk_model::limits::relay::{NONCE_BYTES, VERSIONS_MAX};
 use tortalk_model::{Epoch, RelayKey, UnixMillis};
@@ -7,13 +7,13 @@ use tortalk_wire::{BodyError, FieldFault};
 use crate::field::{AuthorityBytes, bounded, fault, fixed, optional, present, u16_of};
 use crate::v1;
 
-/// Authorities that an answer may list.
+/// Maximum authorities in a response.
 const AUTHORITIES_MAX: usize = 16;
 
-/// A client asks a relay to prove its key.
+/// A client's request for a relay to prove its key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InfoQuestion {
-    /// The client's random bytes.
+    /// The client's nonce.
     pub nonce: [u8; NONCE_BYTES],
     /// The authority that it dialled.
     pub authority: AuthorityBytes,
@@ -37,39 +37,39 @@ impl From<InfoQuestion> for v1::GetInfoRequest {
     }
 }
 
-/// What a relay says of itself. Nothing in it is verified.
+/// A relay's description of itself. Not verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Info {
     /// The relay's key.
     pub relay_key: RelayKey,
     /// Its clock.
     pub now: UnixMillis,
-    /// This life of its database.
+    /// The epoch of its database.
     pub epoch: Epoch,
-    /// Versions of the protocol that it speaks, 1 to 16.
+    /// The 1 to 16 supported protocol versions.
     pub versions: Vec<u16>,
     /// The public key and port of its onion service.
     pub onion: Option<([u8; 32], u16)>,
-    /// Signature over the drawn info.
+    /// Signature over the specified info layout.
     pub signature: [u8; 64],
-    /// Where it may be dialled, at most 16; not signed.
+    /// Up to 16 addresses at which it can be dialled. Not signed.
     pub authorities: Vec<AuthorityBytes>,
-    /// What it takes; not signed.
+    /// Its limits. Not signed.
     pub limits: RelayLimits,
 }
 
-/// What a relay takes.
+/// The limits that a relay enforces.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct RelayLimits {
     /// Quota of a mailbox, in bytes.
     pub mailbox_bytes: u64,
     /// Part of the quota for unstamped envelopes, in bytes.
     pub stranger_bytes: u64,
-    /// Unstamped envelopes of a mailbox.
+    /// Maximum unstamped envelopes per mailbox.
     pub stranger_envelopes: u64,
-    /// Longest time to an accepted expiry, in seconds.
+    /// How far in the future an expiry may be, in seconds.
     pub expiry_ahead_s: u64,
-    /// Time for which a proof registers, in seconds.
+    /// How long a proof registers a mailbox, in seconds.
     pub registration_s: u64,
 }
 

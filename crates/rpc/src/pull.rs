@@ -1,4 +1,4 @@
-//! Pull.
+//! Messages of the Pull RPC.
 
 use core::fmt;
 
@@ -9,29 +9,29 @@ use tortalk_wire::{BodyError, EnvelopeBytes};
 use crate::field::{AuthorityBytes, bounded, fixed, optional, present};
 use crate::v1;
 
-/// What an owner sends.
+/// A message from the mailbox owner on a Pull stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PullStep {
     /// The first message.
     Proof(PullProof),
-    /// Every other.
+    /// Every later message.
     Ack(PullAck),
 }
 
-/// Proves a mailbox and registers it. Not verified.
+/// Proof that authenticates and registers a mailbox. Not verified.
 #[derive(Clone, PartialEq, Eq)]
 pub struct PullProof {
     /// The mailbox.
     pub mailbox: MailboxKey,
-    /// The owner's random bytes.
+    /// The owner's nonce.
     pub client_nonce: [u8; NONCE_BYTES],
     /// The authority that it dialled.
     pub authority: AuthorityBytes,
     /// Zero in version 1.
     pub consumer: [u8; 8],
-    /// The key of stamps to register; secret to the owner's contacts.
+    /// The stamp key to register. A secret shared with the owner's contacts.
     pub deposit_key: Option<[u8; 32]>,
-    /// Signature over the drawn proof.
+    /// Signature over the specified proof layout.
     pub signature: [u8; 64],
 }
 
@@ -41,30 +41,30 @@ impl fmt::Debug for PullProof {
     }
 }
 
-/// The owner holds everything up to a sequence.
+/// The owner's acknowledgement of all envelopes up to a sequence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PullAck {
     /// The epoch of the sequence.
     pub epoch: Epoch,
-    /// The largest sequence that is held.
+    /// The highest sequence acknowledged.
     pub up_to: u64,
 }
 
-/// What a relay sends to an owner.
+/// A message from the relay on a Pull stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PullAnswer {
     /// The first message.
     Challenge {
-        /// What the owner signs.
+        /// The nonce for the owner to sign.
         challenge: [u8; NONCE_BYTES],
-        /// This life of the relay's database.
+        /// The epoch of the relay's database.
         epoch: Epoch,
         /// The relay's clock.
         now: UnixMillis,
     },
     /// The mailbox is registered.
     Opened {
-        /// Until when, in the relay's clock.
+        /// Expiry of the registration, by the relay's clock.
         registered_until: UnixMillis,
     },
     /// An envelope.
@@ -74,22 +74,22 @@ pub enum PullAnswer {
         /// Its bytes.
         envelope: EnvelopeBytes,
     },
-    /// Nothing follows.
+    /// The last message.
     End(PullEndReason),
 }
 
-/// Why a Pull ended.
+/// The reason a Pull stream ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PullEndReason {
-    /// None that is known.
+    /// None given, or one that this version does not know.
     Unspecified,
-    /// The owner ended its side; its acknowledgements are durable.
+    /// The owner closed its side, and its acknowledgements are durable.
     Closed,
-    /// A newer Pull of this mailbox was proved.
+    /// A newer Pull for this mailbox has authenticated.
     Superseded,
     /// The stream is 24 hours old.
     Age,
-    /// The relay stops.
+    /// The relay is shutting down.
     Drain,
 }
 

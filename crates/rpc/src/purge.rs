@@ -1,4 +1,4 @@
-//! Purge.
+//! Messages of the Purge RPC.
 
 use tortalk_model::PurgeKey;
 use tortalk_model::limits::relay::PURGE_KEYS_MAX;
@@ -12,10 +12,11 @@ use crate::v1;
 pub struct PurgeKeys(Vec<PurgeKey>);
 
 impl PurgeKeys {
-    /// Takes the keys.
+    /// Wraps the keys.
     ///
     /// # Errors
-    /// [`LengthError`] (it counts keys, not bytes) for more than 256 (RLY-43).
+    ///
+    /// [`LengthError`], counting keys instead of bytes, if there are more than 256 (RLY-43).
     pub fn new(keys: Vec<PurgeKey>) -> Result<Self, LengthError> {
         let found = keys.len();
         // req: RLY-43
@@ -25,7 +26,7 @@ impl PurgeKeys {
         Ok(Self(keys))
     }
 
-    /// The keys.
+    /// Converts into the keys.
     pub fn into_vec(self) -> Vec<PurgeKey> {
         self.0
     }

@@ -1,4 +1,4 @@
-//! Sync.
+//! Messages of the Sync RPC.
 
 use tortalk_model::limits::relay::RECEIPT_IDS_MAX;
 use tortalk_model::{EnvelopeId, UnixMillis};
@@ -7,10 +7,10 @@ use tortalk_wire::{BodyError, EnvelopeBytes, FieldFault, StampBytes};
 use crate::field::{bounded, fault, fixed};
 use crate::v1;
 
-/// One envelope to keep, unchecked but for the lengths.
+/// An envelope to store. Only the lengths are validated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Deposit {
-    /// A contact's stamp, or nothing.
+    /// A contact's stamp, or empty.
     pub stamp: StampBytes,
     /// The envelope's bytes.
     pub envelope: EnvelopeBytes,
@@ -35,63 +35,63 @@ impl From<Deposit> for v1::SyncRequest {
     }
 }
 
-/// What became of envelopes of one stream.
+/// The relay's response to deposits on a stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SyncAnswer {
     /// The relay's clock.
     pub now: UnixMillis,
-    /// Covers all that became durable. `None` also for a receipt of a form that
-    /// this version does not know, which proves nothing.
+    /// The receipt for all envelopes stored durably. Also `None` for a receipt in a form unknown to
+    /// this version, which proves nothing.
     pub receipt: Option<Receipt>,
-    /// Those not taken, at most 256.
+    /// Up to 256 rejected envelopes.
     pub refusals: Vec<Refusal>,
 }
 
-/// A relay's signed word that it stored envelopes. Not verified.
+/// A relay's signed storage receipt. Not verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Receipt {
     /// The relay's clock at the commit.
     pub time: UnixMillis,
     /// Each envelope is kept until the earlier of this and its own expiry.
     pub store_until: UnixMillis,
-    /// Those stored now.
+    /// Envelopes that were newly stored.
     pub stored: Vec<EnvelopeId>,
-    /// Those stored before; 1 to 256 ids in all.
+    /// Envelopes that were already stored. Both lists together have 1 to 256 ids.
     pub duplicates: Vec<EnvelopeId>,
-    /// Signature over the drawn receipt.
+    /// Signature over the specified receipt layout.
     pub signature: [u8; 64],
 }
 
 impl Receipt {
-    /// All ids in the order in which they are signed.
+    /// Returns all ids in signed order.
     pub fn ids(&self) -> Vec<EnvelopeId> {
         self.stored.iter().chain(&self.duplicates).copied().collect()
     }
 }
 
-/// An envelope that was not taken.
+/// A rejected envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Refusal {
-    /// The id of the bytes that came.
+    /// The id computed from the received bytes.
     pub id: EnvelopeId,
-    /// Why.
+    /// The reason.
     pub reason: DepositRefusal,
-    /// When another try makes sense, in seconds; 0 is no hint.
+    /// Suggested retry delay in seconds; 0 means no hint.
     pub retry_after_s: u32,
 }
 
-/// Why an envelope was not taken.
+/// The reason a relay rejected an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DepositRefusal {
-    /// The bytes are no envelope.
+    /// The bytes are not a valid envelope.
     Malformed,
-    /// Past its expiry in the relay's clock, or too far ahead of it.
+    /// The expiry is in the past by the relay's clock, or too far in the future.
     Expiry,
-    /// No room or a fault for the moment; also what is not known.
+    /// A temporary lack of capacity, an internal error or an unknown reason.
     Busy,
-    /// The mailbox is not known, or takes nothing more from strangers.
+    /// The mailbox is unknown, or its quota for strangers is exhausted.
     NoRoom,
-    /// The mailbox takes nothing more from contacts.
+    /// The mailbox's quota for contacts is exhausted.
     Full,
 }
 

@@ -1,4 +1,4 @@
-//! What converts, and what does not.
+//! Tests of valid and invalid conversions.
 
 use proptest::prelude::*;
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
@@ -8,7 +8,7 @@ use tortalk_rpc::{
     PutCardResult, Receipt, Refusal, RelayLimits, StampBytes, SyncAnswer, mailbox_asked, v1,
 };
 
-/// Through the message and back.
+/// Round-trips a value through its protobuf message.
 fn again<P, T>(value: T) -> T
 where
     P: From<T> + prost::Message + Default,
@@ -204,7 +204,7 @@ fn what_a_later_version_says_is_read_as_nothing_special() {
     let end =
         v1::PullResponse { step: Some(v1::pull_response::Step::End(v1::PullEnd { reason: 77 })) };
     assert_eq!(PullAnswer::try_from(end), Ok(PullAnswer::End(PullEndReason::Unspecified)));
-    // A receipt of another form proves nothing.
+    // A receipt in an unknown form proves nothing.
     let response = v1::SyncResponse {
         now: 1,
         receipt: Some(v1::StorageReceipt { form: None }),

@@ -1,4 +1,4 @@
-//! What holds of every message of the relay service.
+//! Property tests for all messages of the relay service.
 
 use proptest::prelude::*;
 use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
@@ -9,7 +9,7 @@ use tortalk_rpc::{
 };
 use tortalk_wire::BoundedBytes;
 
-/// Through the message's bytes and back: the same value, and the same bytes.
+/// Checks that a round trip through the encoded message preserves the value and the bytes.
 fn check<P, T>(value: T) -> Result<(), TestCaseError>
 where
     P: From<T> + prost::Message + Default,
@@ -23,7 +23,7 @@ where
     Ok(())
 }
 
-/// What is understood of any bytes is understood in the same way once more.
+/// Checks that anything decoded from `bytes` decodes to the same value after re-encoding.
 fn check_read<P, T>(bytes: &[u8]) -> Result<(), TestCaseError>
 where
     P: From<T> + prost::Message + Default,
@@ -180,7 +180,7 @@ proptest! {
         check::<v1::PutCardResponse, _>(PutCardAnswer { result, seq })?;
     }
 
-    /// A byte changed in what is well formed.
+    /// Changes one byte of a well-formed message.
     #[test]
     fn what_is_understood_stays_as_it_is(
         info in info(),

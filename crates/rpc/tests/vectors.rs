@@ -1,4 +1,5 @@
-//! The vectors of the relay's messages (spec/vectors/rpc.json): `UPDATE_VECTORS=1` writes them.
+//! Test vectors for the relay's messages (spec/vectors/rpc.json). `UPDATE_VECTORS=1` regenerates
+//! them.
 
 use prost::Message;
 use tortalk_rpc::v1;

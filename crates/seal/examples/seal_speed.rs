@@ -1,7 +1,7 @@
-//! How long sealing and opening take on this machine:
+//! Benchmarks sealing and opening on this host:
 //! `cargo run --release -p tortalk-seal --example seal_speed`.
 
-// A stopwatch is the point of this program.
+// A benchmark has to read the clock.
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)]
 
 use std::time::Instant;

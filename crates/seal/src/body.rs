@@ -1,4 +1,4 @@
-//! What a message says: the body types of version 1 and their layouts.
+//! Message bodies: the types of version 1 and their layouts.
 
 use core::fmt;
 
@@ -6,30 +6,29 @@ use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::{CARD_BYTES_MAX, RECEIPT_IDS_MAX, REQUEST_TEXT_BYTES_MAX};
 use tortalk_model::{ChainId, MessageId, SignedHash};
 
-/// Why bytes are not the body that their type names.
+/// Error from parsing or encoding a body.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum BodyError {
-    /// The bytes are not the layout (SEA-28).
+    /// The bytes do not match the layout (SEA-28).
     #[error("malformed body: {0}")]
     Layout(#[from] LayoutError),
     /// Text that is not UTF-8 (SEA-30).
     #[error("the text is not valid UTF-8")]
     NotUtf8,
-    /// A receipt for nothing (SEA-31).
+    /// A receipt without entries (SEA-31).
     #[error("the receipt has no entries")]
     EmptyReceipt,
     /// A receipt of an unknown kind (SEA-32).
     #[error("unknown receipt kind {0}")]
     ReceiptKind(u8),
-    /// A card of no bytes (SEA-34).
+    /// An empty card (SEA-34).
     #[error("the card is empty")]
     NoCard,
-    /// A range whose end lies before its start (SEA-35).
+    /// A range that ends before it starts (SEA-35).
     #[error("the range ends before it starts")]
     Range,
-    /// [`Body::Unknown`] with the number of a known type: only a draft of one's
-    /// own can be that.
+    /// [`Body::Unknown`] with the number of a known type. Only possible in a local draft.
     #[error("body type {0:?} is known and must use its own variant")]
     KnownType(BodyType),
 }
@@ -41,64 +40,64 @@ pub struct BodyType(pub u16);
 impl BodyType {
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
-    /// Messages that arrived or were read.
+    /// A delivery or read receipt.
     pub const RECEIPT: Self = Self(2);
-    /// A stranger asks to be a contact.
+    /// A contact request from a stranger.
     pub const CONTACT_REQUEST: Self = Self(3);
-    /// The answer to a contact request.
+    /// The acceptance of a contact request.
     pub const CONTACT_ACCEPT: Self = Self(4);
-    /// A newer card of the sender.
+    /// An updated card of the sender.
     pub const CARD: Self = Self(5);
-    /// Messages of a chain that are missing.
+    /// A request for missing messages of a chain.
     pub const RESEND_REQUEST: Self = Self(6);
 
-    /// Whether a node that does not know this type must not confirm it: the high
-    /// bit (SEA-37).
+    /// Returns true if the high bit is set. A node that does not know such a type must not confirm
+    /// it (SEA-37).
     pub const fn is_critical(self) -> bool {
         self.0 & 0x8000 != 0
     }
 
-    /// Whether this version has a form for this type.
+    /// Returns true if this version can parse the type.
     pub const fn is_known(self) -> bool {
         matches!(self.0, 1..=6)
     }
 }
 
-/// What a message says.
+/// The content of a message.
 ///
-/// `Debug` shows the type and the length, never the content.
+/// `Debug` prints the type and length, never the content.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Body {
     /// Text for the conversation; may be empty.
     Text(String),
-    /// What arrived or was read: 1 to 256 entries.
+    /// A delivery or read receipt with 1 to 256 entries.
     Receipt(Vec<ReceiptEntry>),
-    /// A stranger asks to be a contact.
+    /// A contact request from a stranger.
     ContactRequest {
-        /// The requester's contact card, 1 to 8,128 bytes, not yet checked.
+        /// The requester's contact card: 1 to 8,128 bytes, not yet validated.
         card: Vec<u8>,
-        /// What the requester says; at most 1,024 bytes, may be empty.
+        /// The requester's message: at most 1,024 bytes, may be empty.
         text: String,
     },
-    /// The request is accepted.
+    /// The acceptance of a contact request.
     ContactAccept {
-        /// The message with the request that it answers.
+        /// The id of the request being accepted.
         request: MessageId,
-        /// The accepter's contact card, 1 to 8,128 bytes, not yet checked.
+        /// The accepter's contact card: 1 to 8,128 bytes, not yet validated.
         card: Vec<u8>,
     },
-    /// The sender's newer card.
+    /// An updated card of the sender.
     Card {
-        /// The card, 1 to 8,128 bytes, not yet checked.
+        /// The card: 1 to 8,128 bytes, not yet validated.
         card: Vec<u8>,
     },
-    /// Messages of a chain did not come.
+    /// A request for missing messages of a chain.
     ResendRequest(ResendRequest),
     /// A type that this version does not know.
     Unknown {
-        /// Its number.
+        /// The type number.
         body_type: BodyType,
-        /// Its bytes.
+        /// The raw body.
         bytes: Vec<u8>,
     },
 }
@@ -108,13 +107,13 @@ pub enum Body {
 pub struct ReceiptEntry {
     /// The message.
     pub message_id: MessageId,
-    /// The hash of the signed bytes that arrived under that id (DLV-06).
+    /// The hash of the signed bytes received under that id (DLV-06).
     pub signed_hash: SignedHash,
-    /// What happened to it.
+    /// Delivered or read.
     pub kind: ReceiptKind,
 }
 
-/// What a receipt confirms.
+/// The status that a receipt confirms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReceiptKind {
     /// The message is in the recipient's store.
@@ -123,7 +122,7 @@ pub enum ReceiptKind {
     Read = 2,
 }
 
-/// The missing messages of one chain, both ends included.
+/// An inclusive range of missing messages in one chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ResendRequest {
     /// The chain.
@@ -135,11 +134,12 @@ pub struct ResendRequest {
 }
 
 impl Body {
-    /// Reads a body from a message's signed bytes.
+    /// Parses the body part of a message's signed bytes.
     ///
     /// # Errors
-    /// When the bytes are not exactly the layout of a known type. Bytes of an
-    /// unknown type are [`Body::Unknown`].
+    ///
+    /// If the type is known and the bytes do not exactly match its layout. An unknown type yields
+    /// [`Body::Unknown`].
     pub fn parse(body_type: BodyType, bytes: &[u8]) -> Result<Self, BodyError> {
         match body_type {
             BodyType::TEXT => Ok(Self::Text(utf8(bytes)?)),
@@ -153,10 +153,11 @@ impl Body {
         }
     }
 
-    /// The body as it stands in a message's signed bytes.
+    /// Encodes the body for a message's signed bytes.
     ///
     /// # Errors
-    /// When [`Body::parse`] would refuse the result or make another body of it.
+    ///
+    /// If [`Body::parse`] would reject the result or parse it as a different body.
     pub fn to_bytes(&self) -> Result<Vec<u8>, BodyError> {
         let bytes = match self {
             Self::Text(text) => text.as_bytes().to_vec(),
@@ -187,7 +188,7 @@ impl Body {
         Ok(bytes)
     }
 
-    /// The number of this body's type.
+    /// Returns the body's type number.
     pub const fn body_type(&self) -> BodyType {
         match self {
             Self::Text(_) => BodyType::TEXT,
@@ -200,18 +201,18 @@ impl Body {
         }
     }
 
-    /// Whether this body is part of the conversation that people see, and so has
-    /// a place in its chain (SEA-14): text, and what a newer version wrote.
+    /// Returns true if the body is shown in the conversation and therefore has a position in its
+    /// chain (SEA-14). That covers text and unknown types from newer versions.
     ///
-    /// A contact request is shown too, but before there is a conversation.
+    /// A contact request is shown too, but before a conversation exists.
     pub const fn is_user_visible(&self) -> bool {
         matches!(self, Self::Text(_) | Self::Unknown { .. })
     }
 
-    /// Whether the recipient confirms this body as soon as it has stored it.
+    /// Returns true if the recipient sends a receipt as soon as it has stored this body.
     ///
-    /// Not confirmed are receipts, contact requests (the acceptance confirms
-    /// them) and unknown bodies that are critical (SEA-37).
+    /// The exceptions are receipts, contact requests (confirmed by their acceptance) and unknown
+    /// critical bodies (SEA-37).
     pub const fn wants_receipt(&self) -> bool {
         match self {
             Self::Receipt(_) | Self::ContactRequest { .. } => false,

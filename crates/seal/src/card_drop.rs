@@ -1,4 +1,4 @@
-//! A card as it lies in its mailbox's drop at a relay (spec/relay.md, section 6.3).
+//! Encryption of the card stored in a mailbox's drop at a relay (spec/relay.md, section 6.3).
 //!
 //! ```text
 //! blob  = layout u8 = 1 ‖ nonce 24 ‖ XChaCha20-Poly1305(read_key, nonce, aad, plain)
@@ -6,9 +6,9 @@
 //! plain = bytes16(card) ‖ zeros
 //! ```
 //!
-//! Whoever has the read key can make a blob too, so a blob that opens proves
-//! nothing about its maker: the mailbox's signature over it does, which
-//! `tortalk-keys` checks, and the card's own.
+//! Anyone with the read key can create a blob, so decryption does not authenticate its author.
+//! Authentication comes from the mailbox's signature over the blob, which `tortalk-keys` verifies,
+//! and from the card's own signature.
 
 use orion::hazardous::aead::xchacha20poly1305::{Nonce, SecretKey, XChaCha20Poly1305};
 use tortalk_keys::card::{Card, CardError, CardKind};
@@ -22,60 +22,60 @@ use zeroize::Zeroizing;
 const LAYOUT: u8 = 1;
 const NONCE_BYTES: usize = 24;
 const TAG_BYTES: usize = 16;
-/// What surrounds the plaintext.
+/// Bytes added to the plaintext.
 const OVERHEAD: usize = 1 + NONCE_BYTES + TAG_BYTES;
 
-/// Why a blob gives no card.
+/// Error from opening a card drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CardDropError {
-    /// It has none of the four lengths (RLY-54).
+    /// The blob is not one of the four allowed lengths (RLY-54).
     #[error("a sealed card must be 2, 4, 6 or 8 KiB, not {0} bytes")]
     Length(usize),
     /// A layout that this version does not know (RLY-54).
     #[error("unknown sealed card layout {0}")]
     UnknownLayout(u8),
-    /// It does not open under this read key for this mailbox and sequence (RLY-52).
+    /// Decryption failed for this read key, mailbox and sequence (RLY-52).
     #[error("cannot decrypt the sealed card")]
     Sealed,
-    /// The card's length is over the end of what was opened.
+    /// The card's length prefix exceeds the plaintext.
     #[error("invalid sealed card: {0}")]
     Layout(#[from] LayoutError),
     /// The padding is not all zeros (RLY-54).
     #[error("the padding of a sealed card is not zero")]
     Padding,
-    /// What is inside is no card.
+    /// The plaintext is not a valid card.
     #[error("invalid sealed card: {0}")]
     Card(#[from] CardError),
-    /// The card inside is somebody else's (RLC-19).
+    /// The card belongs to a different identity (RLC-19).
     #[error("the sealed card belongs to another identity")]
     Identity,
-    /// The card inside is not of the kind of the drop's mailbox (RLC-19).
+    /// The card's kind does not match the drop's mailbox (RLC-19).
     #[error("the sealed card's kind does not match its mailbox")]
     Kind,
-    /// The card inside bears another sequence than the drop (RLC-19).
+    /// The card's sequence does not match the drop's (RLC-19).
     #[error("the sealed card's sequence number does not match its drop")]
     Sequence,
 }
 
-/// What a reader knows of a drop before it looks into it.
+/// The parameters against which a drop is opened and checked.
 #[derive(Clone, Copy)]
 pub struct Expected<'a> {
-    /// Whose card is looked for.
+    /// The card's expected owner.
     pub identity: IdentityKey,
-    /// Of which kind the drop's mailbox is.
+    /// The kind of the drop's mailbox.
     pub kind: CardKind,
     /// The drop's mailbox.
     pub mailbox: MailboxKey,
     /// The drop's sequence.
     pub seq: u64,
-    /// What the blob was sealed under.
+    /// The key that the blob was sealed with.
     pub read_key: &'a [u8; 32],
 }
 
-/// Seals a card for the drop of `mailbox`; the drop's sequence is the card's.
+/// Seals a card for the drop of `mailbox`, using the card's sequence as the drop's.
 ///
-/// From `entropy` come 24 bytes for the nonce.
+/// Takes 24 bytes from `entropy` for the nonce.
 pub fn seal(
     card: &Card,
     mailbox: &MailboxKey,
@@ -105,10 +105,11 @@ pub fn seal(
     blob
 }
 
-/// Opens what lies in a drop. The mailbox's signature over the drop is left to the caller.
+/// Opens a drop's blob. The caller must verify the mailbox's signature over the drop.
 ///
 /// # Errors
-/// In the order of [`CardDropError`]'s variants, which is the checking order.
+///
+/// [`CardDropError`], checked in the order of its variants.
 pub fn open(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
     // req: RLY-54
     if !CARD_BLOB_SIZES.contains(&blob.len()) {

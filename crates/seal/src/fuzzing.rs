@@ -1,5 +1,5 @@
-//! The seal under the fuzzer, and in no other build: the plaintext in clear with
-//! a hash behind it in place of the tag.
+//! Fake seal for fuzzing builds only. The plaintext is left in the clear, and a hash replaces the
+//! tag.
 
 use tortalk_keys::fuzzing::is_any;
 use tortalk_model::hash;
@@ -11,14 +11,13 @@ use crate::hpke::{ESEED_BYTES, HpkeError};
 use crate::key::{SealingPublic, SealingSecret};
 use crate::sealing::info;
 
-/// The sealed part of an envelope with this header and plaintext, whatever that
-/// is: what a hostile sender can make.
+/// Builds the sealed part for any header and plaintext, as a malicious sender could.
 pub fn seal_plaintext(key: &SealingSecret, header: &EnvelopeHeader, plaintext: &[u8]) -> Vec<u8> {
     let shared = Shared { enc: Box::new([0; SUITE_1_ENC_BYTES]), secret: secret(key.public()) };
     seal(shared, &info(&header.to_bytes()), plaintext).expect("nothing in it fails")
 }
 
-/// The plaintext of an envelope that [`crate::open`] has opened.
+/// Returns the plaintext of an envelope that [`crate::open`] has opened.
 pub fn plaintext_of(envelope: &Envelope) -> &[u8] {
     let sealed = envelope.sealed();
     &sealed[SUITE_1_ENC_BYTES..sealed.len() - SUITE_1_TAG_BYTES]
@@ -57,7 +56,7 @@ pub(crate) fn open(
     good.then(|| Zeroizing::new(plaintext.to_vec())).ok_or(HpkeError)
 }
 
-/// What stands for the secret that only the holder of this key learns.
+/// Returns a stand-in for the KEM shared secret.
 fn secret(key: &SealingPublic) -> [u8; 32] {
     hash::labelled(b"fuzzing", &[key.as_bytes()])
 }

@@ -1,9 +1,8 @@
-//! HPKE (RFC 9180) in base mode with the one suite of the protocol: KEM 0x647a
-//! MLKEM768-X25519, KDF 0x0001 HKDF-SHA256, AEAD 0x0003 ChaCha20Poly1305.
+//! HPKE (RFC 9180) in base mode with the protocol's only suite: KEM 0x647a MLKEM768-X25519, KDF
+//! 0x0001 HKDF-SHA256, AEAD 0x0003 ChaCha20Poly1305.
 //!
-//! Single shot: one context seals one plaintext at sequence 0. The `aad` is
-//! always empty, because not every HPKE library has one; what must be bound is
-//! in `info` (SEA-02).
+//! Single-shot: each context seals one plaintext at sequence 0. `aad` is always empty because not
+//! every HPKE library supports it; all bound data goes in `info` (SEA-02).
 
 use orion::errors::UnknownCryptoError;
 use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
@@ -18,21 +17,21 @@ use crate::key::{SealingPublic, SealingSecret};
 /// for X25519.
 pub(crate) const ESEED_BYTES: usize = 64;
 
-/// Something in HPKE failed. What, is not told: neither a peer nor a log may
-/// learn how far an opening came.
+/// An HPKE failure. Deliberately opaque, so that neither a peer nor a log learns which step failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct HpkeError;
 
-/// A secret that the holder of a sealing key learns from `enc`.
+/// A KEM shared secret and its encapsulation `enc`.
 pub(crate) struct Shared {
     enc: Box<[u8; SUITE_1_ENC_BYTES]>,
     secret: Zeroizing<[u8; 32]>,
 }
 
-/// The part of sealing that needs nothing of what is sealed.
+/// Runs the KEM, the part of sealing that is independent of the plaintext.
 ///
 /// # Errors
-/// When the X25519 part of `to` is of low order (SEA-05).
+///
+/// If the X25519 part of `to` has low order (SEA-05).
 pub(crate) fn encapsulate(
     to: &SealingPublic,
     eseed: &Zeroizing<[u8; ESEED_BYTES]>,
@@ -48,10 +47,11 @@ pub(crate) fn encapsulate(
     Ok(Shared { enc, secret })
 }
 
-/// Seals `plaintext`: 1,120 bytes of encapsulation, the ciphertext, a 16-byte tag.
+/// Seals `plaintext`. Returns the 1,120-byte encapsulation, the ciphertext and a 16-byte tag.
 ///
 /// # Errors
-/// Never, by what libraries promise: no plaintext here comes near the limits of the AEAD.
+///
+/// None in practice: no plaintext comes near the AEAD's documented limits.
 pub(crate) fn seal(
     Shared { enc, secret }: Shared,
     info: &[u8],
@@ -65,11 +65,12 @@ pub(crate) fn seal(
     Ok(sealed)
 }
 
-/// Opens what [`seal`] made.
+/// Opens the output of [`seal`].
 ///
 /// # Errors
-/// When the encapsulation has a low-order X25519 share (SEA-05), when anything
-/// in `info` or in `sealed` differs, or when it was sealed to another key.
+///
+/// If the encapsulation has a low-order X25519 share (SEA-05), if `info` or `sealed` was altered,
+/// or if it was sealed to a different key.
 pub(crate) fn open(
     key: &SealingSecret,
     info: &[u8],
@@ -87,10 +88,11 @@ pub(crate) fn open(
     Ok(plaintext)
 }
 
-/// The key schedule of base mode (RFC 9180, section 5.1): key and nonce of the first message.
+/// Runs the base mode key schedule (RFC 9180, section 5.1) and returns the key and nonce for the
+/// first message.
 ///
-/// orion's own recipient takes the seed of a key and expands it at each opening, and its sender
-/// cannot begin before there is something to seal.
+/// orion's own HPKE is not used: its recipient re-expands the key seed on every open, and its
+/// sender cannot start before the plaintext is known.
 // req: SEA-01
 fn schedule(shared: &[u8], info: &[u8]) -> Result<(SecretKey, Nonce), UnknownCryptoError> {
     const VERSION: &[u8] = b"HPKE-v1";

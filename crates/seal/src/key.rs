@@ -9,7 +9,7 @@ use tortalk_model::envelope::key_id;
 use tortalk_model::limits::SUITE_1_PUBLIC_BYTES;
 use zeroize::Zeroizing;
 
-/// Why bytes are not a sealing key.
+/// Error from parsing a public sealing key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SealingKeyError {
@@ -21,21 +21,21 @@ pub enum SealingKeyError {
     Encoding,
 }
 
-/// The secret half of a sealing key: a 32-byte seed and what it expands to.
+/// A secret sealing key: a 32-byte seed and its expansion.
 ///
-/// Its memory is overwritten on drop. `Debug` shows the key id only.
+/// Zeroised on drop. `Debug` prints only the key id.
 pub struct SealingSecret {
     seed: Zeroizing<[u8; 32]>,
-    /// Kept, since expanding the seed costs more than to open a message with it.
+    /// Cached, because expanding the seed costs more than opening a message.
     pair: Box<xwing::KeyPair>,
     public: SealingPublic,
 }
 
 impl SealingSecret {
-    /// Expands a seed; any 32 bytes are one. Costs a key generation, about
-    /// 100 µs.
+    /// Expands a seed; any 32 bytes are valid. Costs one key generation, about 100 µs.
     ///
     /// # Panics
+    ///
     /// Never: every seed expands to a key pair.
     pub fn from_seed(seed: [u8; 32]) -> Self {
         let seed = Zeroizing::new(seed);
@@ -45,22 +45,22 @@ impl SealingSecret {
         Self { seed, pair: Box::new(pair), public }
     }
 
-    /// The seed, for storage.
+    /// Returns the seed, for storage.
     pub fn seed(&self) -> &[u8; 32] {
         &self.seed
     }
 
-    /// The public half.
+    /// Returns the public key.
     pub const fn public(&self) -> &SealingPublic {
         &self.public
     }
 
-    /// The name of this key in envelopes (ENV-05).
+    /// Returns the id of this key in envelopes (ENV-05).
     pub const fn key_id(&self) -> KeyId {
         self.public.key_id
     }
 
-    /// Whether an envelope with this `key_id` may be sealed to this key (SEA-16).
+    /// Returns true if `key_id` matches this key (SEA-16).
     pub fn is_named(&self, key_id: KeyId) -> bool {
         self.key_id() == key_id
     }
@@ -76,7 +76,7 @@ impl fmt::Debug for SealingSecret {
     }
 }
 
-/// The public half of a sealing key: 1,184 bytes of ML-KEM-768 and 32 of X25519.
+/// A public sealing key: 1,184 bytes of ML-KEM-768 and 32 of X25519.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SealingPublic {
     key: Box<xwing::EncapsulationKey>,
@@ -84,13 +84,13 @@ pub struct SealingPublic {
 }
 
 impl SealingPublic {
-    /// Checks bytes from outside.
+    /// Validates untrusted bytes.
     ///
-    /// A low-order X25519 part cannot be seen here; [`crate::seal`] refuses it.
+    /// A low-order X25519 part is not detected here; [`crate::seal`] rejects it.
     ///
     /// # Errors
-    /// Bytes of another length, or whose ML-KEM part encodes numbers that are
-    /// not reduced.
+    ///
+    /// If the length is wrong or the ML-KEM part has unreduced coefficients.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, SealingKeyError> {
         // req: SEA-04
         if bytes.len() != SUITE_1_PUBLIC_BYTES {
@@ -103,12 +103,12 @@ impl SealingPublic {
         }
     }
 
-    /// The 1,216 bytes.
+    /// Returns the 1,216-byte encoding.
     pub fn as_bytes(&self) -> &[u8] {
         self.key.as_ref().as_ref()
     }
 
-    /// The name of this key in envelopes (ENV-05).
+    /// Returns the id of this key in envelopes (ENV-05).
     pub const fn key_id(&self) -> KeyId {
         self.key_id
     }
@@ -154,7 +154,7 @@ mod tests {
         assert_eq!(SealingPublic::from_bytes(&good[1..]), Err(SealingKeyError::Length(1215)));
         let long = [&good[..], &[0]].concat();
         assert_eq!(SealingPublic::from_bytes(&long), Err(SealingKeyError::Length(1217)));
-        // Twelve bits of ones are 4,095, more than the modulus 3,329.
+        // Twelve set bits are 4,095, which exceeds the modulus 3,329.
         for at in [0, 384, 768, 1149] {
             let mut bad = good.clone();
             bad[at..at + 3].fill(0xff);

@@ -1,14 +1,12 @@
 //! Sealing and opening messages (spec/seal.md).
 //!
-//! A message is signed bytes, then sealed: [`SignedMessage`] puts a [`Draft`]
-//! into its layout and signs it, [`seal`] makes an envelope of it for one
-//! recipient, [`open`] takes the envelope apart again. [`OpenedMessage`] can be
-//! made by nothing but [`open`], so whoever has one knows that every check of
-//! the spec was passed.
+//! Messages are signed, then sealed. [`SignedMessage`] encodes and signs a [`Draft`], [`seal`]
+//! encrypts it into an envelope for one recipient, and [`open`] decrypts and validates the
+//! envelope. Only [`open`] can construct an [`OpenedMessage`], so holding one proves that every
+//! check in the spec has passed.
 //!
-//! This crate never reads a clock, never asks the system for randomness, never
-//! stores anything and never decides whether an envelope should be opened:
-//! budgets, windows of validity and duplicates are its callers' work.
+//! This crate never reads a clock, uses OS randomness, stores anything or decides whether an
+//! envelope should be opened. Rate limits, validity windows and deduplication are up to the caller.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! From an envelope to a message that passed every check.
+//! Decryption and validation of envelopes.
 
 use core::fmt;
 
@@ -15,34 +15,32 @@ use crate::key::SealingSecret;
 use crate::sealing::info;
 use crate::signed::{AUDIENCE_PERSON, MessageFields, SIGNED_LAYOUT, SignedMessage, SignedParts};
 
-/// Why an envelope gives no message.
+/// Error from opening an envelope.
 ///
-/// The variants up to [`OpenError::Sealed`] say nothing about what is inside;
-/// those after it are faults of whoever sealed it, and none of them carries a
-/// byte of the content.
+/// The variants up to [`OpenError::Sealed`] reveal nothing about the plaintext. The later ones are
+/// the sender's errors, and none of them includes any content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenError {
-    /// A suite of a later version: keep the envelope or not, but it cannot be
-    /// opened here (SEA-15).
+    /// The suite is from a later version. The envelope may be kept, but cannot be opened (SEA-15).
     #[error("suite {0} cannot be opened by this version")]
     UnknownSuite(u16),
-    /// Sealed to another key than the one at hand (SEA-16).
+    /// The envelope is sealed to a different key (SEA-16).
     #[error("sealed to another key")]
     OtherKey,
     /// Decapsulation or decryption failed (SEA-18).
     #[error("decryption failed")]
     Sealed,
-    /// The purge key inside is not the one that the header commits to (SEA-19).
+    /// The enclosed purge key does not match the header's commitment (SEA-19).
     #[error("the purge key does not match its commitment")]
     PurgeHash,
-    /// The length of the signed bytes is over what the plaintext holds (SEA-20).
+    /// The length of the signed bytes exceeds the plaintext (SEA-20).
     #[error("the length field exceeds the plaintext")]
     Length,
     /// The padding is not all zeros (SEA-21).
     #[error("the padding is not zero")]
     Padding,
-    /// A smaller bucket would have held it (SEA-22).
+    /// The message would have fit a smaller bucket (SEA-22).
     #[error("the bucket is larger than needed")]
     Bucket,
     /// The signed bytes have a layout that this version does not know (SEA-23).
@@ -54,30 +52,31 @@ pub enum OpenError {
     /// The audience is of a kind that this version does not know (SEA-24).
     #[error("unknown audience kind {0}")]
     AudienceKind(u8),
-    /// Written for somebody else (SEA-25).
+    /// The message is addressed to a different user (SEA-25).
     #[error("addressed to another recipient")]
     Audience,
     /// The sender is not a valid identity key (SEA-26).
     #[error("the sender's key is not valid")]
     Sender,
-    /// The signature is not the sender's over these bytes (SEA-27).
+    /// The sender's signature is invalid (SEA-27).
     #[error("the sender's signature is not valid")]
     Signature,
-    /// The body is not what its type says (SEA-28).
+    /// The body does not match its type (SEA-28).
     #[error("invalid body: {0}")]
     Body(#[from] BodyError),
-    /// A body that people do not see has a place in a chain (SEA-29).
+    /// A body that is not user-visible has a chain id or counter (SEA-29).
     #[error("a body that is not displayed has a chain id or counter")]
     Chained,
 }
 
-/// Opens an envelope with one of one's own sealing keys, as the person `me`.
+/// Opens an envelope addressed to `me` with one of that user's sealing keys.
 ///
-/// Time plays no part: an expired envelope opens (SEA-17). Costs about 0.2 ms
-/// when `key` is the right one and next to nothing when it is not.
+/// Expiry is not checked (SEA-17). Takes about 0.2 ms if `key` is the right one, and returns almost
+/// at once otherwise.
 ///
 /// # Errors
-/// In the order of [`OpenError`]'s variants, which is the checking order.
+///
+/// [`OpenError`], checked in the order of its variants.
 pub fn open(
     envelope: &Envelope,
     key: &SealingSecret,
@@ -101,11 +100,9 @@ pub fn open(
     Ok(OpenedMessage { message, purge_key })
 }
 
-/// A message that [`open`] took out of an envelope: sealed to us, meant for us,
-/// and written by its sender.
+/// A message validated by [`open`]: sealed to our key, addressed to us and signed by its sender.
 ///
-/// Whether the sender is a contact, and whether this message came before, is
-/// not known here.
+/// This does not imply that the sender is a contact or that the message is new.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OpenedMessage {
     message: SignedMessage,
@@ -113,62 +110,62 @@ pub struct OpenedMessage {
 }
 
 impl OpenedMessage {
-    /// The stable name of the message (SEA-11).
+    /// Returns the message id (SEA-11).
     pub const fn message_id(&self) -> MessageId {
         self.message.message_id()
     }
 
-    /// The hash of the signed bytes, for the receipt (SEA-12).
+    /// Returns the hash of the signed bytes, for the receipt (SEA-12).
     pub const fn signed_hash(&self) -> SignedHash {
         self.message.signed_hash()
     }
 
-    /// Who wrote and signed it.
+    /// Returns the sender, who signed the message.
     pub const fn sender(&self) -> IdentityKey {
         self.message.fields().sender
     }
 
-    /// The device that wrote it.
+    /// Returns the sending device.
     pub const fn device_id(&self) -> DeviceId {
         self.message.fields().device_id
     }
 
-    /// When it was written, in the sender's clock: a claim.
+    /// Returns the time of writing, as claimed by the sender.
     pub const fn sent_at(&self) -> UnixMillis {
         self.message.fields().sent_at
     }
 
-    /// The sequence that it belongs to; zeros when the body is not visible.
+    /// Returns the chain id; all zeros if the body is not user-visible.
     pub const fn chain_id(&self) -> ChainId {
         self.message.fields().chain_id
     }
 
-    /// Its place in the sequence; 0 when the body is not visible.
+    /// Returns the position in the chain; 0 if the body is not user-visible.
     pub const fn counter(&self) -> u64 {
         self.message.fields().counter
     }
 
-    /// What it says.
+    /// Returns the body.
     pub const fn body(&self) -> &Body {
         &self.message.fields().body
     }
 
-    /// What lets holders of this envelope forget it (ENV-06).
+    /// Returns the key that lets holders delete the envelope (ENV-06).
     pub const fn purge_key(&self) -> &PurgeKey {
         &self.purge_key
     }
 
-    /// The signed bytes, for storage.
+    /// Returns the signed bytes, for storage.
     pub fn bytes(&self) -> &[u8] {
         self.message.bytes()
     }
 
-    /// The sender's signature, for storage.
+    /// Returns the sender's signature, for storage.
     pub const fn signature(&self) -> &Signature {
         self.message.signature()
     }
 
-    /// The message without its way here.
+    /// Returns the signed message, without envelope-specific data.
     pub const fn message(&self) -> &SignedMessage {
         &self.message
     }
@@ -180,8 +177,8 @@ impl fmt::Debug for OpenedMessage {
     }
 }
 
-/// Takes the padding and the purge key off: `purge_key 32 · length u32 · signed
-/// · signature 64 · zeros`.
+/// Splits the plaintext and checks its purge key and padding:
+/// `purge_key 32 · length u32 · signed · signature 64 · zeros`.
 fn unwrap_plaintext<'a>(
     plaintext: &'a [u8],
     envelope: &Envelope,

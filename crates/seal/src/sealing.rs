@@ -1,4 +1,4 @@
-//! From a signed message to an envelope.
+//! Encryption of signed messages into envelopes.
 
 use core::fmt;
 
@@ -15,26 +15,25 @@ use crate::hpke::ESEED_BYTES;
 use crate::key::SealingPublic;
 use crate::signed::SignedMessage;
 
-/// Where a message is sealed to.
+/// The mailbox and key that a message is sealed to.
 #[derive(Debug, Clone, Copy)]
 pub struct Recipient<'a> {
     /// The recipient's mailbox, contact or intro.
     pub mailbox: MailboxKey,
-    /// The recipient's sealing key. Whether it is still valid, the caller knows
-    /// (SEA-40).
+    /// The recipient's sealing key. The caller must check that it is still valid (SEA-40).
     pub key: &'a SealingPublic,
 }
 
-/// A message sealed once.
+/// The result of sealing a message.
 #[derive(Debug)]
 pub struct Sealed {
-    /// What travels.
+    /// The envelope to send.
     pub envelope: Envelope,
-    /// What lets holders forget it; for the sender's own store.
+    /// The key that lets holders delete the envelope. The sender stores it.
     pub purge_key: PurgeKey,
 }
 
-/// Why a message cannot be sealed to a key.
+/// Error from sealing a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SealError {
@@ -43,18 +42,19 @@ pub enum SealError {
     LowOrderKey,
 }
 
-/// What one message can be sealed with, made before there is one: half of the work of sealing
-/// depends on the recipient's key alone. `Debug` shows the key id only.
+/// A precomputed, single-use KEM encapsulation. Half the work of sealing depends only on the
+/// recipient's key, so it can be done before the message exists. `Debug` prints only the key id.
 pub struct Encapsulation {
     to: SealingPublic,
     shared: Shared,
 }
 
 impl Encapsulation {
-    /// Makes one for the holder of a key. From `entropy` come 64 bytes.
+    /// Encapsulates to the key `to`. Takes 64 bytes from `entropy`.
     ///
     /// # Errors
-    /// When the key is of low order.
+    ///
+    /// If the key has low order.
     pub fn new(to: &SealingPublic, entropy: &mut dyn Entropy) -> Result<Self, SealError> {
         // req: SEA-03
         let eseed = Zeroizing::new(array::<ESEED_BYTES>(entropy));
@@ -69,14 +69,15 @@ impl fmt::Debug for Encapsulation {
     }
 }
 
-/// Seals a message: new purge key, new encapsulation, new envelope (SEA-03).
+/// Seals a message into a new envelope with a fresh purge key and encapsulation (SEA-03).
 ///
-/// `expires_at` is rounded up to a whole hour. From `entropy` come 32 bytes for
-/// the purge key and then 64 for the encapsulation, nothing else. The message's
-/// audience and `to` are not compared: only the caller knows whose key it is.
+/// `expires_at` is rounded up to a whole hour. Takes exactly 32 bytes from `entropy` for the purge
+/// key, then 64 for the encapsulation. The message's audience is not checked against `to`, since
+/// only the caller knows who owns the key.
 ///
 /// # Errors
-/// When the recipient's key is of low order.
+///
+/// If the recipient's key has low order.
 pub fn seal(
     message: &SignedMessage,
     to: &Recipient<'_>,
@@ -88,7 +89,7 @@ pub fn seal(
     Ok(build(message, to.mailbox, ahead, expires_at, purge_key))
 }
 
-/// As [`seal`], to the key of an encapsulation that was made ahead, and that is used up.
+/// Like [`seal`], but consumes a precomputed encapsulation and seals to its key.
 pub fn seal_with(
     message: &SignedMessage,
     mailbox: MailboxKey,
@@ -129,7 +130,7 @@ fn build(
     Sealed { envelope, purge_key }
 }
 
-/// The `info` of HPKE for an envelope whose header has these bytes.
+/// Builds the HPKE `info` from an encoded envelope header.
 pub(crate) fn info(header: &[u8]) -> Vec<u8> {
     // req: SEA-02
     Writer::with_capacity(label::SEAL.len() + header.len()).raw(label::SEAL).raw(header).into_vec()

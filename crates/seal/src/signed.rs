@@ -1,4 +1,4 @@
-//! The signed bytes of a message: who says what to whom, and the signature.
+//! Signed messages and the layout of their signed bytes.
 //!
 //! ```text
 //! layout u8 · audience_kind u8 · audience 32 · sender 32 · device_id 8 · nonce 16
@@ -18,29 +18,29 @@ use crate::body::{Body, BodyError, BodyType};
 
 /// Layout number of the only layout of signed bytes.
 pub(crate) const SIGNED_LAYOUT: u8 = 1;
-/// The audience is one person, named by the identity key.
+/// Audience kind for a single user, identified by their identity key.
 pub(crate) const AUDIENCE_PERSON: u8 = 0;
 
-/// A message before it is signed; its sender is whoever signs it.
+/// An unsigned message. The signer becomes its sender.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Draft {
-    /// Whom it is for.
+    /// The recipient.
     pub audience: IdentityKey,
-    /// The device that writes it.
+    /// The sending device.
     pub device_id: DeviceId,
     /// 16 random bytes, never used for another message (SEA-09).
     pub nonce: Nonce,
-    /// When it was written, in the writer's clock.
+    /// Time of writing, by the sender's clock.
     pub sent_at: UnixMillis,
-    /// The sequence that it belongs to; zeros when the body is not visible.
+    /// The chain id; all zeros if the body is not user-visible.
     pub chain_id: ChainId,
-    /// Its place in the sequence; 0 when the body is not visible.
+    /// Position in the chain; 0 if the body is not user-visible.
     pub counter: u64,
-    /// What it says.
+    /// The content.
     pub body: Body,
 }
 
-/// Why a draft cannot become a message.
+/// Error from signing a draft.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DraftError {
@@ -49,31 +49,31 @@ pub enum DraftError {
     TooLarge {
         /// Length of the body in bytes.
         len: usize,
-        /// The longest body, 65,320 bytes.
+        /// The maximum body length, 65,320 bytes.
         limit: usize,
     },
-    /// A body that people do not see has a place in a chain (SEA-14).
+    /// A body that is not user-visible has a chain id or counter (SEA-14).
     #[error("a body that is not displayed has a chain id or counter")]
     Chained,
-    /// The body breaks its own layout.
+    /// The body is invalid.
     #[error(transparent)]
     Body(#[from] BodyError),
 }
 
-/// Why stored bytes are not a message of ours any more: the store is damaged.
+/// Error from loading a stored message. Indicates a damaged store.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StoredError {
-    /// Not the layout of signed bytes.
+    /// The bytes do not match the layout.
     #[error("malformed stored message: {0}")]
     Layout(#[from] LayoutError),
     /// A layout or audience kind that this version does not write.
     #[error("unknown stored message format")]
     Form,
-    /// The signature is not the sender's.
+    /// The sender's signature is invalid.
     #[error("the stored message's signature is not valid")]
     Signature,
-    /// The body breaks its layout.
+    /// The body is invalid.
     #[error("the stored message has an invalid body: {0}")]
     Body(#[from] BodyError),
 }
@@ -81,26 +81,26 @@ pub enum StoredError {
 /// The fields of a signed message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MessageFields {
-    /// Whom it is for.
+    /// The recipient.
     pub audience: IdentityKey,
-    /// Who wrote and signed it.
+    /// The sender, who signed the message.
     pub sender: IdentityKey,
-    /// The device that wrote it.
+    /// The sending device.
     pub device_id: DeviceId,
-    /// What makes it another message than one of the same words.
+    /// Nonce that distinguishes messages with the same content.
     pub nonce: Nonce,
-    /// When it was written, in the writer's clock: a claim.
+    /// Time of writing, as claimed by the sender.
     pub sent_at: UnixMillis,
-    /// The sequence that it belongs to.
+    /// The chain id.
     pub chain_id: ChainId,
-    /// Its place in the sequence.
+    /// Position in the chain.
     pub counter: u64,
-    /// What it says.
+    /// The content.
     pub body: Body,
 }
 
-/// A message with its sender's signature: the form that is stored, shown and
-/// sealed, as often as needed (SEA-13).
+/// A message with its sender's signature. This is the form that is stored and displayed, and it can
+/// be sealed any number of times (SEA-13).
 #[derive(Clone, PartialEq, Eq)]
 pub struct SignedMessage {
     bytes: Vec<u8>,
@@ -111,11 +111,11 @@ pub struct SignedMessage {
 }
 
 impl SignedMessage {
-    /// Puts a draft into its layout and signs it.
+    /// Encodes and signs a draft.
     ///
     /// # Errors
-    /// A body that is too large, breaks its layout, or has a place in a chain
-    /// although nobody sees it.
+    ///
+    /// If the body is too large or invalid, or has a chain position without being user-visible.
     pub fn sign(secret: &IdentitySecret, draft: Draft) -> Result<Self, DraftError> {
         let Draft { audience, device_id, nonce, sent_at, chain_id, counter, body } = draft;
         let body_bytes = body.to_bytes()?;
@@ -149,13 +149,14 @@ impl SignedMessage {
         Ok(Self::assemble(bytes, signature, fields))
     }
 
-    /// Takes a message back from one's own store, to show it or to seal it again.
+    /// Loads a message from the local store, for display or resealing.
     ///
-    /// The signature is verified again, because disks fail. For whom the message
-    /// is, is not looked at: this is no way to open a message.
+    /// The signature is verified again to detect disk corruption. The audience is not checked, so
+    /// this is not a substitute for opening an envelope.
     ///
     /// # Errors
-    /// When the bytes are no signed message or the signature is not its sender's.
+    ///
+    /// If the bytes are not a signed message or the signature is invalid.
     pub fn from_stored(bytes: Vec<u8>, signature: Signature) -> Result<Self, StoredError> {
         let parts = SignedParts::parse(&bytes)?;
         if parts.layout != SIGNED_LAYOUT || parts.audience_kind != AUDIENCE_PERSON {
@@ -169,33 +170,32 @@ impl SignedMessage {
         Ok(Self::assemble(bytes, signature, fields))
     }
 
-    /// The signed bytes.
+    /// Returns the signed bytes.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// The sender's signature.
+    /// Returns the sender's signature.
     pub const fn signature(&self) -> &Signature {
         &self.signature
     }
 
-    /// The stable name of the message (SEA-11).
+    /// Returns the message id (SEA-11).
     pub const fn message_id(&self) -> MessageId {
         self.message_id
     }
 
-    /// The hash of [`SignedMessage::bytes`], as receipts carry it (SEA-12).
+    /// Returns the hash of [`SignedMessage::bytes`], as carried in receipts (SEA-12).
     pub const fn signed_hash(&self) -> SignedHash {
         self.signed_hash
     }
 
-    /// What is in the bytes.
+    /// Returns the parsed fields.
     pub const fn fields(&self) -> &MessageFields {
         &self.fields
     }
 
-    /// Whether it is the same message, which a receipt with these two names
-    /// confirms (DLV-06).
+    /// Returns true if a receipt with this id and hash confirms this message (DLV-06).
     pub fn is_named(&self, message_id: &MessageId, signed_hash: &SignedHash) -> bool {
         self.message_id == *message_id && self.signed_hash == *signed_hash
     }
@@ -215,13 +215,13 @@ impl fmt::Debug for SignedMessage {
     }
 }
 
-/// When signed bytes that were verified before they were stored say that they were
-/// written; none if they are no signed bytes.
+/// Reads `sent_at` from signed bytes that were verified before they were stored. Returns `None` if
+/// they are malformed.
 pub fn stored_sent_at(signed: &[u8]) -> Option<UnixMillis> {
     SignedParts::parse(signed).ok().map(|parts| parts.sent_at)
 }
 
-/// Signed bytes cut into fields, with nothing believed yet.
+/// Signed bytes split into fields, not yet validated.
 pub(crate) struct SignedParts<'a> {
     pub(crate) layout: u8,
     pub(crate) audience_kind: u8,
@@ -237,7 +237,7 @@ pub(crate) struct SignedParts<'a> {
 }
 
 impl<'a> SignedParts<'a> {
-    /// Cuts; the numbers are not judged.
+    /// Splits `bytes` into fields without validating their values.
     pub(crate) fn parse(bytes: &'a [u8]) -> Result<Self, LayoutError> {
         let mut reader = Reader::new(bytes);
         Ok(Self {
@@ -255,28 +255,28 @@ impl<'a> SignedParts<'a> {
         })
     }
 
-    /// Whether the sender's bytes are a key that can sign.
+    /// Returns true if the sender is a valid signing key.
     pub(crate) fn has_valid_sender(&self) -> bool {
         identity_from_bytes(self.sender).is_ok()
     }
 
-    /// Whether `signature` is the named sender's over `bytes`.
+    /// Returns true if `signature` is the claimed sender's signature over `bytes`.
     pub(crate) fn is_signed_by_sender(&self, bytes: &[u8], signature: &Signature) -> bool {
-        // Verifying refuses a sender that is no key as well.
+        // Verification also rejects an invalid sender key.
         message::verify(&IdentityKey::from_bytes(self.sender), bytes, signature).is_ok()
     }
 
-    /// The body in its form.
+    /// Parses the body.
     pub(crate) fn body(&self) -> Result<Body, BodyError> {
         Body::parse(self.body_type, self.body)
     }
 
-    /// Whether a body that nobody sees has a place in a chain.
+    /// Returns true if the body is not user-visible but has a chain position.
     pub(crate) fn breaks_chain_rule(&self, body: &Body) -> bool {
         breaks_chain_rule(body, &self.chain_id, self.counter)
     }
 
-    /// The fields, once the checks are through.
+    /// Converts into fields. Call only after validation.
     pub(crate) fn into_fields(self, body: Body) -> MessageFields {
         MessageFields {
             audience: self.audience,

@@ -1,4 +1,4 @@
-//! Opening undoes sealing, whatever is said.
+//! Property test: opening inverts sealing for any content.
 
 use proptest::prelude::*;
 use tortalk_keys::{IdentitySecret, MailboxSecret};
@@ -46,12 +46,12 @@ proptest! {
         prop_assert_eq!(opened.signed_hash(), message.signed_hash());
         prop_assert_eq!(opened.body(), &message.fields().body);
         prop_assert!(envelope.is_purged_by(&sealed.purge_key));
-        // The size says which bucket, and no more than that.
+        // The size reveals only the bucket.
         let bucket = envelope.sealed().len() - 1_120 - 16;
         let fits = |bucket: &usize| *bucket >= 100 + message.bytes().len();
         prop_assert_eq!(Some(bucket), BUCKETS.into_iter().find(fits));
 
-        // Every bit is under the seal: header and sealed part alike.
+        // Every bit is authenticated, in both the header and the sealed part.
         let mut bytes = bytes;
         let header = envelope.header_bytes().len();
         let at = at.index(if by % 2 == 0 { bytes.len() } else { header });

@@ -1,5 +1,5 @@
-//! The people of conformance suites (spec/targets.json, spec/annex-targets.md).
-#![allow(clippy::disallowed_methods)] // A test compares a file; the crate touches none.
+//! Test users for conformance suites (spec/targets.json, spec/annex-targets.md).
+#![allow(clippy::disallowed_methods)] // Only this test reads a file.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -33,7 +33,7 @@ fn seed(who: &str, what: &str) -> [u8; 32] {
     hash::unlabelled(&[format!("tortalk target {who} {what}").as_bytes()])
 }
 
-/// The whole file; names and hexadecimal digits need no escapes.
+/// Generates the whole file. Names and hex digits need no escaping.
 fn file() -> String {
     let people: Vec<String> = PEOPLE.iter().map(|who| object(&person(who))).collect();
     let relays: Vec<String> = RELAYS
@@ -66,7 +66,7 @@ fn object(fields: &[(&str, String)]) -> String {
     text + "\n    }"
 }
 
-/// Seeds, public keys and both cards of one person.
+/// Returns the seeds, public keys and both cards of one user.
 fn person(who: &str) -> Vec<(&'static str, String)> {
     let identity = IdentitySecret::from_seed(seed(who, "identity"));
     let intro = MailboxSecret::from_seed(seed(who, "intro"));

@@ -1,5 +1,5 @@
-//! The vectors of seal and body (spec/vectors/sealed.json, spec/vectors/body.json)
-//! and of cards in drops (spec/vectors/drop.json).
+//! Test vectors for sealing and bodies (spec/vectors/sealed.json, spec/vectors/body.json) and for
+//! card drops (spec/vectors/drop.json).
 
 #[path = "vectors/body.rs"]
 mod body;
@@ -15,7 +15,7 @@ mod sealed;
 use tortalk_seal::BodyError;
 use tortalk_testkit::vectors::Verdict;
 
-/// The layer that refuses a body.
+/// Maps a body error to the layer that rejects it.
 pub(crate) fn body_verdict(error: BodyError) -> Verdict {
     match error {
         BodyError::Layout(_) | BodyError::NotUtf8 | BodyError::NoCard => Verdict::Decode,

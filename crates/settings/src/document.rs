@@ -1,5 +1,5 @@
-//! A TOML text against a list of known names: what is unknown is reported with
-//! the nearest known name, what is known is read with its type.
+//! Validates a TOML document against a schema. Unknown names are reported with the nearest known
+//! name, and known ones are read with their type.
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -9,13 +9,13 @@ use toml::de::{DeArray, DeString, DeTable, DeValue};
 
 use crate::{Hint, SettingsError, relays};
 
-/// Sections and the keys in them.
+/// The schema: sections and their keys.
 pub(crate) type Known = &'static [(&'static str, &'static [&'static str])];
 
-/// Characters of the file's own words in a message.
+/// Maximum characters quoted from the file in a message.
 const SHOWN_CHARS: usize = 40;
 
-/// A parsed text and the mistakes found in it so far.
+/// A parsed document and the errors found so far.
 pub(crate) struct Document<'t> {
     text: &'t str,
     table: DeTable<'t>,
@@ -23,7 +23,7 @@ pub(crate) struct Document<'t> {
 }
 
 impl<'t> Document<'t> {
-    /// Parses the text and looks for names that are not known.
+    /// Parses the text and checks for unknown names.
     pub(crate) fn parse(text: &'t str, known: Known) -> Result<Self, SettingsError> {
         let table = table(text)?;
         let mut document = Self { text, table, mistakes: Vec::new() };
@@ -32,19 +32,18 @@ impl<'t> Document<'t> {
         Ok(document)
     }
 
-    /// How many entries a list of sections has.
+    /// Returns the number of entries in an array of tables.
     pub(crate) fn entries(&self, list: &str) -> usize {
         array(&self.table, list).map_or(0, |entries| entries.len())
     }
 
-    /// Where an entry of the relays begins.
+    /// Returns the line on which a relay entry starts.
     pub(crate) fn entry_line(&self, index: usize) -> usize {
         let entry = array(&self.table, relays::LIST).and_then(|entries| entries.get(index));
         entry.map_or(1, |entry| line_of(self.text, entry.span().start))
     }
 
-    /// Whether an entry of the relays has no such key, and none that is unknown
-    /// either.
+    /// Returns true if a relay entry has neither this key nor any unknown key.
     pub(crate) fn lacks(&self, index: usize, key: &str) -> bool {
         entry(&self.table, index).is_some_and(|entry| {
             let mut keys = entry.keys().map(|key| &**key.get_ref());
@@ -52,7 +51,7 @@ impl<'t> Document<'t> {
         })
     }
 
-    /// [`Document::read`] for an entry of the relays.
+    /// [`Document::read`] for a relay entry.
     pub(crate) fn read_entry<T>(
         &mut self,
         index: usize,
@@ -66,12 +65,12 @@ impl<'t> Document<'t> {
         result
     }
 
-    /// Notes a mistake.
+    /// Records an error.
     pub(crate) fn mistake(&mut self, mistake: SettingsError) {
         self.mistakes.push(mistake);
     }
 
-    /// Ends the reading: the first mistake by line, if there is any.
+    /// Returns the first error by line, if any.
     pub(crate) fn finish(self) -> Result<(), SettingsError> {
         match self.mistakes.into_iter().min_by_key(|mistake| mistake.line()) {
             Some(first) => Err(first),
@@ -79,8 +78,8 @@ impl<'t> Document<'t> {
         }
     }
 
-    /// Reads one value, where it stands in the file. `read` gives `Err` with
-    /// what may have been meant when the value is not `allowed`.
+    /// Reads one value, if present. If the value is not `allowed`, `read` returns `Err` with a
+    /// suggestion.
     pub(crate) fn read<T>(
         &mut self,
         section: &'static str,
@@ -94,7 +93,7 @@ impl<'t> Document<'t> {
         result
     }
 
-    /// Unknown keys among the relays, and relays that are no list of sections.
+    /// Checks that the relays are an array of tables without unknown keys.
     fn look_at_relays(&mut self, known: Known) {
         let Some((name, value)) = self.table.get_key_value(relays::LIST) else { return };
         let line = line_of(self.text, name.span().start);
@@ -151,7 +150,7 @@ impl<'t> Document<'t> {
     }
 }
 
-/// The text as a table, with the place of everything in it.
+/// Parses the text into a table with spans.
 pub(crate) fn table(text: &str) -> Result<DeTable<'_>, SettingsError> {
     DeTable::parse(text).map(Spanned::into_inner).map_err(|error| {
         let at = error.span().map_or(0, |span| span.start);
@@ -161,7 +160,7 @@ pub(crate) fn table(text: &str) -> Result<DeTable<'_>, SettingsError> {
     })
 }
 
-/// What to write where a word stands at this place without quotes, or in those of a book.
+/// Returns a suggestion if the value at this offset is unquoted or has typographic quotes.
 fn without_quotes(text: &str, at: usize) -> Option<String> {
     let line = text.get(at..)?.lines().next()?;
     let before = text[..at].lines().next_back()?;
@@ -179,7 +178,7 @@ fn without_quotes(text: &str, at: usize) -> Option<String> {
     })
 }
 
-/// Reads one value; gives the mistake when it is not `allowed`.
+/// Reads one value, or returns the error if it is not `allowed`.
 fn read_value<T>(
     text: &str,
     value: &Spanned<DeValue<'_>>,
@@ -198,12 +197,12 @@ fn read_value<T>(
     }
 }
 
-/// The entries of a list of sections.
+/// Returns the entries of an array of tables.
 pub(crate) fn array<'a, 't>(table: &'a DeTable<'t>, list: &str) -> Option<&'a DeArray<'t>> {
     table.get(list)?.get_ref().as_array()
 }
 
-/// The keys of one entry of the relays.
+/// Returns the table of one relay entry.
 pub(crate) fn entry<'a, 't>(table: &'a DeTable<'t>, index: usize) -> Option<&'a DeTable<'t>> {
     array(table, relays::LIST)?.get(index)?.get_ref().as_table()
 }
@@ -229,7 +228,7 @@ pub(crate) fn find_key<'a, 't>(
     }
 }
 
-/// Where the keys of a section end, and where its header stands.
+/// Returns the spans of a section's header and of its last value.
 pub(crate) fn section_spans(
     table: &DeTable<'_>,
     section: &str,
@@ -242,19 +241,19 @@ pub(crate) fn section_spans(
     Some((value.span(), last))
 }
 
-/// The line of a byte, counted from 1.
+/// Returns the 1-based line number of a byte offset.
 pub(crate) fn line_of(text: &str, at: usize) -> usize {
     let before = text.as_bytes().get(..at).unwrap_or(text.as_bytes());
     1 + before.iter().filter(|&&byte| byte == b'\n').count()
 }
 
-/// A whole number in a range; a text of digits is one, too.
+/// Reads an integer in a range. Also accepts a string of digits.
 pub(crate) fn integer(value: &DeValue<'_>, range: Range<u64>) -> Result<u64, Hint> {
     let number = match value {
         DeValue::Integer(integer) => u64::from_str_radix(integer.as_str(), integer.radix()).ok(),
         DeValue::String(text) => {
             let digits = text.trim();
-            // `parse` takes a sign.
+            // `parse` would accept a sign.
             digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))
         }
         _ => None,
@@ -262,7 +261,7 @@ pub(crate) fn integer(value: &DeValue<'_>, range: Range<u64>) -> Result<u64, Hin
     number.filter(|number| range.contains(number)).ok_or(Hint::None)
 }
 
-/// `true` or `false`, in one of the ways in which people write that.
+/// Reads a boolean in any of its common spellings.
 pub(crate) fn flag(value: &DeValue<'_>) -> Result<bool, Hint> {
     let said = match value {
         DeValue::Boolean(flag) => return Ok(*flag),
@@ -277,7 +276,7 @@ pub(crate) fn flag(value: &DeValue<'_>) -> Result<bool, Hint> {
     }
 }
 
-/// Text that `read` accepts; a number is one, too.
+/// Reads a string with `read`. Also accepts a decimal integer.
 pub(crate) fn text<T>(
     value: &DeValue<'_>,
     read: impl FnOnce(&str) -> Result<T, Hint>,
@@ -289,7 +288,7 @@ pub(crate) fn text<T>(
     }
 }
 
-/// Text in which white space around it means nothing.
+/// Reads a string with surrounding whitespace trimmed.
 pub(crate) fn word<T>(
     value: &DeValue<'_>,
     read: impl FnOnce(&str) -> Result<T, Hint>,
@@ -297,7 +296,7 @@ pub(crate) fn word<T>(
     text(value, |text| read(text.trim()))
 }
 
-/// [`word`], or nothing where the text is empty.
+/// Like [`word`], but returns `None` for an empty string.
 pub(crate) fn optional<T>(
     value: &DeValue<'_>,
     read: impl FnOnce(&str) -> Result<T, Hint>,
@@ -305,8 +304,7 @@ pub(crate) fn optional<T>(
     word(value, |text| if text.is_empty() { Ok(None) } else { read(text).map(Some) })
 }
 
-/// A list of words that `read` accepts one by one. One text stands for a list, with commas
-/// between its words.
+/// Reads a list, applying `read` to each item. Also accepts a comma-separated string.
 pub(crate) fn list<T>(
     value: &DeValue<'_>,
     max: usize,
@@ -319,7 +317,7 @@ pub(crate) fn list<T>(
     }
 }
 
-/// A list of texts that `read` accepts one by one. One text stands for a list of one.
+/// Reads a list, applying `read` to each item. A single string counts as a list of one.
 pub(crate) fn lines<T>(
     value: &DeValue<'_>,
     max: usize,
@@ -335,7 +333,7 @@ pub(crate) fn lines<T>(
     values.iter().map(|value| word(value.get_ref(), &read)).collect()
 }
 
-/// A list that may be empty.
+/// Reads a list that may be empty.
 pub(crate) fn or_none<T>(
     value: &DeValue<'_>,
     read: impl FnOnce(&DeValue<'_>) -> Result<Vec<T>, Hint>,
@@ -348,12 +346,12 @@ pub(crate) fn or_none<T>(
     if is_empty { Ok(Vec::new()) } else { read(value) }
 }
 
-/// The nearest of some names, if one is near enough to be meant.
+/// Returns the nearest known name, if it is close enough to suggest.
 pub(crate) fn nearest(
     name: &str,
     known: impl Iterator<Item = &'static str>,
 ) -> Option<&'static str> {
-    // A comparison costs the product of the lengths.
+    // Edit distance costs the product of the lengths.
     if name.chars().count() > SHOWN_CHARS {
         return None;
     }
@@ -365,8 +363,8 @@ pub(crate) fn nearest(
         .map(|(_, candidate)| candidate)
 }
 
-/// What an unknown key in a section may mean: a key that is known elsewhere, a
-/// near one here, a near one elsewhere.
+/// Returns a suggestion for an unknown key. Tries an exact match in another section, a near match
+/// in this one, then a near match in another.
 fn key_hint(key: &str, section: &str, known: Known) -> Hint {
     let known = || known.iter().copied().chain([(relays::SECTION, relays::KEYS)]);
     if let Some((other, _)) = known().find(|(_, keys)| keys.contains(&key)) {
@@ -383,7 +381,7 @@ fn key_hint(key: &str, section: &str, known: Known) -> Hint {
         .map_or(Hint::None, |&(section, key)| Hint::KeyElsewhere { key, section })
 }
 
-/// What stands in the file, for a message.
+/// Describes a value for an error message.
 fn describe(value: &DeValue<'_>) -> String {
     match value {
         DeValue::String(text) => format!("\"{}\"", shown(text)),
@@ -408,7 +406,7 @@ fn part<'a>(value: &'a DeValue<'_>) -> Cow<'a, str> {
     }
 }
 
-/// The file's own words: printable, on one line and short.
+/// Escapes and truncates text from the file for a one-line message.
 pub(crate) fn shown(text: &str) -> String {
     let mut shown: String = text.chars().take(SHOWN_CHARS).flat_map(char::escape_debug).collect();
     if text.chars().nth(SHOWN_CHARS).is_some() {

@@ -1,4 +1,4 @@
-//! Changing one thing in the file.
+//! Format-preserving edits of the settings file.
 
 mod examples;
 mod relays;
@@ -22,21 +22,21 @@ use crate::{Encoding, HostPort, RelayUrl, Settings, SettingsError, TrustedNetwor
 pub enum Value {
     /// `true` or `false`.
     Flag(bool),
-    /// A whole number.
+    /// An integer.
     Number(i64),
-    /// A text; what needs it is escaped.
+    /// A string, escaped as needed.
     Text(String),
-    /// A list of texts.
+    /// A list of strings.
     List(Vec<String>),
 }
 
-/// One change of the file.
+/// One change to the file.
 ///
-/// Every other byte stays as it is: comments, order and blank lines. Only the line with which
-/// [`TEMPLATE`](crate::TEMPLATE) shows a key gives its place to the key itself.
+/// Every other byte is preserved, including comments, order and blank lines. The exception is a
+/// key's example line from [`TEMPLATE`](crate::TEMPLATE), which the key replaces.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
-    /// This value holds from now on.
+    /// Sets a value.
     Set {
         /// The section.
         section: String,
@@ -45,57 +45,56 @@ pub enum Change {
         /// The value.
         value: Value,
     },
-    /// The default holds from now on: the line is taken out.
+    /// Restores the default by removing the line.
     Reset {
         /// The section.
         section: String,
         /// The key.
         key: String,
     },
-    /// One more relay, behind all others.
+    /// Appends a relay.
     AddRelay {
-        /// Where it is, as a person writes it.
+        /// The URL as entered by the user.
         url: String,
-        /// Whether others may listen on the way to it.
+        /// True to allow a connection that is open to eavesdropping.
         insecure: bool,
     },
-    /// A relay less, wherever it stands.
+    /// Removes a relay from whichever section has it.
     RemoveRelay {
-        /// Where it is.
+        /// The relay's URL.
         url: String,
     },
-    /// A network that is trusted from now on.
+    /// Trusts a network.
     Trust(TrustedNetwork),
-    /// A network that is trusted no more.
+    /// Stops trusting a network.
     Distrust(TrustedNetwork),
 }
 
 impl Change {
-    /// The settings as the file would have them. Nothing is written.
+    /// Returns the settings that would result, without writing anything.
     ///
     /// # Errors
     ///
-    /// As [`Change::write`], but for [`SetError::Unwritable`].
+    /// As [`Change::write`], except for [`SetError::Unwritable`].
     pub fn check(&self, file: &Path) -> Result<Settings, SetError> {
         let new = self.text(&read_text(file)?.0)?;
         Ok(Settings::parse(&new)?.in_folder(file.parent().unwrap_or_else(|| Path::new(""))))
     }
 
-    /// Writes it. The new file replaces the old one as a whole, so that a crash leaves
-    /// one or the other. Returns the new settings, with paths as [`Settings::load`]
-    /// gives them.
+    /// Applies the change, replacing the file atomically. Returns the new settings, with paths
+    /// resolved as by [`Settings::load`].
     ///
     /// # Errors
     ///
-    /// See [`SetError`]. What is written is parsed first, and anything but exactly
-    /// this change is refused.
+    /// See [`SetError`]. The new text is parsed before it is written, and is rejected unless it
+    /// contains exactly this change.
     pub fn write(&self, file: &Path) -> Result<Settings, SetError> {
         let _one_at_a_time = one_at_a_time();
         let (old, encoding) = read_text(file)?;
         write(file, &self.text(&old)?, encoding)
     }
 
-    /// The file's text with it.
+    /// Returns the file's text with the change applied.
     fn text(&self, old: &str) -> Result<String, SetError> {
         match self {
             Self::Set { section, key, value } => with_value(old, section, key, value),
@@ -108,14 +107,14 @@ impl Change {
     }
 }
 
-/// Why a change was not written. The file is as it was.
+/// An error applying a change. The file is unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SetError {
-    /// The file has a mistake already, or would have one with this value.
+    /// The file is already invalid, or would be with this value.
     #[error(transparent)]
     Settings(#[from] SettingsError),
-    /// The section is written in a way that cannot be changed in one place.
+    /// The section's syntax cannot be edited in place.
     #[error(
         "settings.toml: [{section}] uses a syntax that cannot be edited automatically: set `{key}` \
          by hand"
@@ -126,10 +125,10 @@ pub enum SetError {
         /// The key.
         key: String,
     },
-    /// None of the relays in the file is there.
+    /// The file has no relay with this URL.
     #[error("settings.toml: no relay {url} is configured: give the URL as it appears in the file")]
     NoSuchRelay {
-        /// What was looked for, cut short.
+        /// The requested URL, truncated.
         url: String,
     },
     /// The file could not be written.
@@ -137,7 +136,7 @@ pub enum SetError {
     Unwritable {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         reason: String,
     },
 }
@@ -152,9 +151,8 @@ pub fn set(file: &Path, section: &str, key: &str, value: &Value) -> Result<Setti
     Change::Set { section, key, value }.write(file)
 }
 
-/// Writes the key of a relay beside its address, or both where the address
-/// stands in `[server]`, and leaves every other byte as it is. Returns the new
-/// settings as [`set`] does.
+/// Stores a relay's key in its entry, preserving every other byte. A relay that is only in
+/// `[server]` gets a new entry. Returns the new settings, as [`set`] does.
 ///
 /// # Errors
 ///
@@ -165,8 +163,8 @@ pub fn pin_relay(file: &Path, url: &RelayUrl, key: &[u8; 32]) -> Result<Settings
     write(file, &relays::with_key(&old, url, key)?, encoding)
 }
 
-/// Writes the onion service of a relay beside its address, in place of another one, and
-/// leaves every other byte as it is. Returns the new settings as [`set`] does.
+/// Stores a relay's onion address in its entry, replacing any previous one and preserving every
+/// other byte. Returns the new settings, as [`set`] does.
 ///
 /// # Errors
 ///
@@ -177,19 +175,19 @@ pub fn keep_onion(file: &Path, url: &RelayUrl, onion: &HostPort) -> Result<Setti
     write(file, &relays::with_onion(&old, url, onion)?, encoding)
 }
 
-/// Held from reading the file to replacing it, so that two changes of one
-/// process do not undo each other: relays are pinned all at the same time.
+/// Takes the lock that is held from reading the file until replacing it. It prevents lost updates
+/// within a process, where relays are pinned concurrently.
 fn one_at_a_time() -> MutexGuard<'static, ()> {
     static EDITING: Mutex<()> = Mutex::new(());
     EDITING.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Writes the text as the file was saved before.
+/// Writes the text in the file's original encoding.
 fn write(file: &Path, new: &str, encoding: Encoding) -> Result<Settings, SetError> {
     let settings = Settings::parse(new)?;
     let bytes = encoding.bytes(new);
     if bytes.len() as u64 > SETTINGS_BYTES_MAX {
-        // Nobody could read it again.
+        // The file could not be loaded again.
         return Err(SettingsError::TooLarge { max: SETTINGS_BYTES_MAX }.into());
     }
     replace(file, &bytes).map_err(|error| SetError::Unwritable {
@@ -199,7 +197,7 @@ fn write(file: &Path, new: &str, encoding: Encoding) -> Result<Settings, SetErro
     Ok(settings.in_folder(file.parent().unwrap_or_else(|| Path::new(""))))
 }
 
-/// The text with one value changed or added.
+/// Returns the text with one value changed or added.
 pub(crate) fn with_value(
     old: &str,
     section: &str,
@@ -220,7 +218,7 @@ pub(crate) fn with_value(
         },
     };
     let form = || SetError::Form { section: shown(section), key: shown(key) };
-    // A mistake in the value is the caller's, with its own line.
+    // An invalid value is the caller's error and is reported as such.
     Settings::parse(&new).map_err(|error| match error {
         SettingsError::Syntax { .. } | SettingsError::OutsideOfSection { .. } => form(),
         other => SetError::Settings(other),
@@ -229,11 +227,11 @@ pub(crate) fn with_value(
     if only_change(&before, &after, section, key, Some(&written)) { Ok(new) } else { Err(form()) }
 }
 
-/// The text without one value, and without the rest of its line but for a comment.
+/// Returns the text with one value's line removed, keeping any comment.
 fn without_value(old: &str, section: &str, key: &str) -> Result<String, SetError> {
     Settings::parse(old)?;
     if !KNOWN.iter().any(|(known, keys)| *known == section && keys.contains(&key)) {
-        // Whatever it would be: this says what is wrong with the name.
+        // Set a dummy value to get the error for the unknown name.
         return with_value(old, section, key, &Value::Flag(false));
     }
     let before = table(old)?;
@@ -257,17 +255,17 @@ fn without_value(old: &str, section: &str, key: &str) -> Result<String, SetError
     if only_change(&before, &after, section, key, None) { Ok(new) } else { Err(form()) }
 }
 
-/// Where the line of a byte begins.
+/// Returns the start of the line that contains offset `at`.
 fn line_start(text: &str, at: usize) -> usize {
     text[..at].rfind('\n').map_or(0, |before| before + 1)
 }
 
-/// Where the line of a byte ends, its newline included.
+/// Returns the end of the line that contains offset `at`, including its newline.
 fn line_end(text: &str, at: usize) -> usize {
     text[at..].find('\n').map_or(text.len(), |length| at + length + 1)
 }
 
-/// What this file ends its lines with.
+/// Returns the file's line ending.
 fn line_ending(text: &str) -> &'static str {
     if text.contains("\r\n") { "\r\n" } else { "\n" }
 }
@@ -305,8 +303,8 @@ fn insert(old: &str, table: &DeTable<'_>, section: &str, line: &str) -> String {
     }
 }
 
-/// Whether the two texts mean the same but for this one value, which is `written` in
-/// the second or not there.
+/// Returns true if the two tables are equivalent except for this value, which `after` has as
+/// `written` or lacks.
 fn only_change(
     before: &DeTable<'_>,
     after: &DeTable<'_>,
@@ -339,7 +337,7 @@ fn only_change(
     flat(before) == flat(after) && found.is_some() == written.is_some() && found == wanted
 }
 
-/// A value without its place in the file.
+/// Returns a value's canonical form, without spans.
 fn meaning(value: &DeValue<'_>) -> String {
     match value {
         DeValue::Array(values) => {
@@ -361,9 +359,9 @@ fn meaning(value: &DeValue<'_>) -> String {
     }
 }
 
-/// Puts new contents in a file's place: written beside it, synced, renamed.
+/// Replaces a file atomically: writes a temporary file, fsyncs it and renames it.
 fn replace(file: &Path, contents: &[u8]) -> io::Result<()> {
-    // A link stays one; what it points to is replaced.
+    // Preserve a symlink and replace its target.
     let file = fs::canonicalize(file)?;
     let folder = file.parent().unwrap_or_else(|| Path::new("/"));
     let mut name = std::ffi::OsString::from(".");

@@ -1,24 +1,25 @@
-//! The bytes of a text file, as editors of different systems save it.
+//! Text encodings used by editors on different systems.
 
-/// How a text is written as bytes.
+/// A text file's encoding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Encoding {
-    /// What everybody writes.
+    /// Plain UTF-8.
     Utf8,
-    /// The same with a byte-order mark, as older editors of Windows save it.
+    /// UTF-8 with a byte-order mark, as older Windows editors save it.
     Utf8WithMark,
-    /// "Unicode" there, and what its shell writes into a file.
+    /// "Unicode" on Windows, and the encoding of its shell's redirected output.
     Utf16Le,
     /// "Unicode big endian".
     Utf16Be,
 }
 
 impl Encoding {
-    /// The text, and how it was written. [`Encoding::bytes`] gives the same bytes again.
+    /// Decodes text and detects its encoding. [`Encoding::bytes`] reproduces the input.
     ///
     /// # Errors
-    /// The text in front of the first bytes that are none.
+    ///
+    /// The text before the first invalid bytes.
     pub fn read(bytes: &[u8]) -> Result<(String, Self), String> {
         let (encoding, rest) = Self::of(bytes);
         let big_endian = match encoding {
@@ -42,11 +43,11 @@ impl Encoding {
             let Ok(character) = character else { return Err(text) };
             text.push(character);
         }
-        // Half a unit is left.
+        // An incomplete code unit remains.
         if rest.len() % 2 == 1 { Err(text) } else { Ok((text, encoding)) }
     }
 
-    /// How bytes are written, and those behind the mark that says so.
+    /// Detects the encoding and returns the bytes after the byte-order mark.
     fn of(bytes: &[u8]) -> (Self, &[u8]) {
         match bytes {
             [0xef, 0xbb, 0xbf, rest @ ..] => (Self::Utf8WithMark, rest),
@@ -56,7 +57,7 @@ impl Encoding {
         }
     }
 
-    /// A text written so.
+    /// Encodes text.
     pub fn bytes(self, text: &str) -> Vec<u8> {
         let marked = || core::iter::once(0xfeff).chain(text.encode_utf16());
         match self {

@@ -1,10 +1,10 @@
-//! What can be wrong with the file.
+//! Errors in the settings file.
 
 use std::fmt;
 use std::path::PathBuf;
 
-/// A mistake in `settings.toml`. Each prints as one line; where several are in
-/// the file, the one nearest to its beginning is reported.
+/// An error in `settings.toml`. Each prints as one line. If the file has several, the first is
+/// reported.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SettingsError {
@@ -13,7 +13,7 @@ pub enum SettingsError {
     Syntax {
         /// The line, counted from 1.
         line: usize,
-        /// What the parser says.
+        /// The parser's message.
         reason: String,
     },
     /// No such section.
@@ -21,12 +21,12 @@ pub enum SettingsError {
     UnknownSection {
         /// The line, counted from 1.
         line: usize,
-        /// As it stands in the file.
+        /// The name as written in the file.
         name: String,
-        /// What may have been meant.
+        /// A suggestion.
         hint: Hint,
     },
-    /// A section's name with something else than keys in it.
+    /// A section's name is used for something other than a table.
     #[error(
         "settings.toml line {line}: `{name}` must be a section: write [{name}] on a line of its own"
     )]
@@ -41,9 +41,9 @@ pub enum SettingsError {
     OutsideOfSection {
         /// The line, counted from 1.
         line: usize,
-        /// As it stands in the file.
+        /// The key as written in the file.
         key: String,
-        /// Where it belongs.
+        /// The section it belongs in.
         hint: Hint,
     },
     /// No such key in this section.
@@ -53,9 +53,9 @@ pub enum SettingsError {
         line: usize,
         /// The section.
         section: &'static str,
-        /// As it stands in the file.
+        /// The key as written in the file.
         key: String,
-        /// What may have been meant.
+        /// A suggestion.
         hint: Hint,
     },
     /// A value of the wrong type, or outside of what is allowed.
@@ -69,14 +69,14 @@ pub enum SettingsError {
         section: &'static str,
         /// The key.
         key: &'static str,
-        /// What is allowed.
+        /// A description of the allowed values.
         allowed: &'static str,
-        /// What stands there, cut short.
+        /// The value found, truncated.
         found: String,
-        /// What may have been meant.
+        /// A suggestion.
         hint: Hint,
     },
-    /// The relays are something else than a list of sections.
+    /// The relays are not an array of tables.
     #[error(
         "settings.toml line {line}: relays must be a list: write [[relays]] on its own line above \
          each relay"
@@ -85,13 +85,13 @@ pub enum SettingsError {
         /// The line, counted from 1.
         line: usize,
     },
-    /// A relay that is nowhere.
+    /// A relay entry has no URL.
     #[error("settings.toml line {line}: `url` is missing in [[relays]]; add the relay's address")]
     RelayWithoutUrl {
         /// The line of the relay, counted from 1.
         line: usize,
     },
-    /// A relay without TLS that is not on this machine.
+    /// A remote relay without TLS.
     #[error(
         "settings.toml line {line}: `url` in [[relays]] does not use TLS: use https://, or add \
          `insecure = true` to allow an unencrypted connection"
@@ -100,7 +100,7 @@ pub enum SettingsError {
         /// The line of the relay, counted from 1.
         line: usize,
     },
-    /// The same host and port as a relay above it.
+    /// A relay has the same host and port as an earlier one.
     #[error("settings.toml line {line}: duplicate relay; remove one of the entries")]
     RelayTwice {
         /// The line of the relay, counted from 1.
@@ -109,9 +109,9 @@ pub enum SettingsError {
     /// More relays than a card can name.
     #[error("settings.toml line {line}: more than {max} relays; remove some")]
     TooManyRelays {
-        /// The line of the first that is too many, counted from 1.
+        /// The line of the first excess relay, counted from 1.
         line: usize,
-        /// How many there may be.
+        /// The maximum number.
         max: usize,
     },
     /// The file is not text.
@@ -123,7 +123,7 @@ pub enum SettingsError {
     /// The file is far larger than settings can be.
     #[error("settings.toml: larger than {max} bytes; is this the right file?")]
     TooLarge {
-        /// The largest that is read.
+        /// The maximum size.
         max: u64,
     },
     /// The file does not exist.
@@ -137,13 +137,13 @@ pub enum SettingsError {
     Unreadable {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         reason: String,
     },
 }
 
 impl SettingsError {
-    /// The line in the file, counted from 1, where the mistake has one.
+    /// Returns the error's line in the file, counted from 1, if it has one.
     pub fn line(&self) -> Option<usize> {
         match self {
             Self::Syntax { line, .. }
@@ -163,12 +163,11 @@ impl SettingsError {
     }
 }
 
-/// What a mistake may have been meant to be. Prints nothing, or the end of the
-/// line from its semicolon on.
+/// A suggested correction. Prints as nothing, or as the message's tail starting with a semicolon.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Hint {
-    /// Nothing known is near.
+    /// No suggestion.
     None,
     /// The nearest known key, or the nearest value.
     DidYouMean(String),

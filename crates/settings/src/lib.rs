@@ -1,20 +1,18 @@
-//! `settings.toml` of a profile: every key optional, every mistake one line
-//! that names the file's line, what is wrong and what is allowed.
+//! A profile's `settings.toml`. Every key is optional, and every error is one line with the line
+//! number, the problem and the allowed values.
 //!
-//! A mistake is never a warning. A misspelt `safety_mode` that is passed over
-//! would send in the clear what a person meant to send through Tor, so an
-//! unknown key is an error, with the nearest known one beside it. A value that everybody
-//! understands is no mistake: `"Contacts"`, `"45454"` and `"yes"` mean what they say.
+//! Errors are never just warnings. Ignoring a misspelt `safety_mode` would send traffic directly
+//! that the user meant to send through Tor, so an unknown key is an error that suggests the nearest
+//! known key. Unambiguous spellings are accepted: `"Contacts"`, `"45454"` and `"yes"` all work.
 //!
-//! - [`Settings::parse`], [`Settings::load`]: text or file to [`Settings`]
-//! - [`Change`], [`set`]: changes one thing in the file and leaves every other byte
-//!   as the person wrote it
-//! - [`pin_relay`], [`keep_onion`]: write what a relay has shown beside its address, likewise
-//! - [`Encoding`]: how editors save text; a file stays as it was saved
-//! - [`TEMPLATE`]: the file that a new profile gets
+//! - [`Settings::parse`], [`Settings::load`]: parse text or a file into [`Settings`]
+//! - [`Change`], [`set`]: change one setting and preserve every other byte of the file
+//! - [`pin_relay`], [`keep_onion`]: likewise, store a relay's key or onion address in its entry
+//! - [`Encoding`]: text encodings; a file keeps the one it was saved in
+//! - [`TEMPLATE`]: the file for a new profile
 //!
-//! This crate opens no socket, resolves no name, makes no folder and knows no
-//! other crate of torTalk. It never panics on a file's contents.
+//! This crate opens no socket, resolves no name, creates no directory and depends on no other
+//! torTalk crate. It never panics on a file's contents.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use crate::Hint;
 use crate::values::interface;
 
-/// Bytes of link-layer addresses: 6 on Ethernet and Wi-Fi, up to 20 elsewhere.
+/// The length of link-layer addresses: 6 bytes on Ethernet and Wi-Fi, up to 20 elsewhere.
 const LINK_ADDRESS_BYTES: std::ops::RangeInclusive<usize> = 6..=20;
 
 /// The link-layer address of a device, such as `00:11:22:33:44:55`.
@@ -14,7 +14,7 @@ const LINK_ADDRESS_BYTES: std::ops::RangeInclusive<usize> = 6..=20;
 pub struct LinkAddress(Vec<u8>);
 
 impl LinkAddress {
-    /// `None` where no device has such an address: too short, too long, or nothing but zeros.
+    /// Returns `None` if the address is too short, too long or all zeros.
     pub fn new(bytes: &[u8]) -> Option<Self> {
         let is_one = LINK_ADDRESS_BYTES.contains(&bytes.len()) && bytes.iter().any(|&b| b != 0);
         is_one.then(|| Self(bytes.to_vec()))
@@ -30,7 +30,7 @@ impl fmt::Display for LinkAddress {
     }
 }
 
-/// A network: the interface that leads to it, and its gateway.
+/// A network, identified by its interface and gateway.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TrustedNetwork {
     /// The system's name for the interface.
@@ -39,7 +39,7 @@ pub struct TrustedNetwork {
     pub gateway: LinkAddress,
 }
 
-/// The text names no network.
+/// The text is not a valid network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected an interface and its router's MAC address, such as wlan0 00:11:22:33:44:55")]
 pub struct TrustedNetworkError;
@@ -48,7 +48,7 @@ impl FromStr for TrustedNetwork {
     type Err = TrustedNetworkError;
 
     fn from_str(text: &str) -> Result<Self, TrustedNetworkError> {
-        // Names of interfaces may have blanks in them.
+        // Interface names may contain spaces.
         let (name, address) = text.rsplit_once(' ').ok_or(TrustedNetworkError)?;
         let byte = |pair: &str| {
             let is_hex = pair.len() == 2 && pair.bytes().all(|digit| digit.is_ascii_hexdigit());
@@ -68,10 +68,10 @@ impl fmt::Display for TrustedNetwork {
     }
 }
 
-/// A network in a list.
+/// Parses one entry of the list.
 pub(crate) fn trusted(text: &str) -> Result<TrustedNetwork, Hint> {
     text.parse().or_else(|_| {
-        // As Windows writes such addresses.
+        // Accept the Windows notation with hyphens.
         let (name, address) = text.rsplit_once(' ').ok_or(Hint::None)?;
         format!("{name} {}", address.replace('-', ":")).parse().or(Err(Hint::None))
     })

@@ -1,4 +1,4 @@
-//! `[[relays]]`: relays of one's own.
+//! `[[relays]]`: the user's own relays.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -8,10 +8,10 @@ use crate::document::{Document, flag, word};
 use crate::values::with_scheme;
 use crate::{Hint, HostPort, Settings, SettingsError};
 
-/// The most relays of one's own; a card names no more.
+/// Maximum own relays, which is the most a card can list.
 pub const RELAYS_MAX: usize = 4;
 
-/// The name of the list, as messages write it between brackets.
+/// The list's name, and its form between the brackets in error messages.
 pub(crate) const LIST: &str = "relays";
 pub(crate) const SECTION: &str = "[relays]";
 /// The keys of an entry.
@@ -19,22 +19,20 @@ pub(crate) const KEYS: &[&str] = &["url", "key", "insecure", "onion"];
 
 /// The longest host that a card can name.
 const HOST_BYTES_MAX: usize = 64;
-/// An onion name of version 3, without `.onion`; its last letter is the version.
+/// The length of a v3 onion address without `.onion`. Its last character encodes the version.
 const ONION_CHARS: usize = 56;
 
-/// A relay of one's own.
+/// One of the user's own relays.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Relay {
-    /// Where it is.
+    /// Its URL.
     pub url: RelayUrl,
-    /// Its key, Ed25519; `None` until the relay has shown one, which is pinned
-    /// then.
+    /// Its pinned Ed25519 key; `None` until the relay has presented one.
     pub key: Option<[u8; 32]>,
-    /// Whether others may listen: no TLS beyond this machine, or a certificate
-    /// that nobody stands for.
+    /// True to allow a connection that is open to eavesdropping: a remote host without TLS, or an
+    /// untrusted certificate.
     pub insecure: bool,
-    /// Its onion service, which the relay has named itself: with Safety on it is dialled in
-    /// place of `url`.
+    /// The onion address that the relay advertised. With Safety on it is dialled instead of `url`.
     pub onion: Option<HostPort>,
 }
 
@@ -44,33 +42,32 @@ impl Relay {
     }
 }
 
-/// With TLS or without.
+/// A URL scheme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Scheme {
-    /// Without.
+    /// Without TLS.
     Http,
-    /// With.
+    /// With TLS.
     Https,
 }
 
-/// `http` or `https`, host and port, nothing behind.
+/// A relay URL: `http` or `https`, host and port, with no path.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RelayUrl {
-    /// With TLS or without.
+    /// The scheme.
     pub scheme: Scheme,
     /// Host and port; the host has at most 64 bytes. `<56 letters>.onion` is an
     /// onion service, always `http`.
     pub at: HostPort,
 }
 
-/// The text is no address of a relay.
+/// The text is not a valid relay URL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected an address such as https://relay.example:8443")]
 pub struct RelayUrlError;
 
 impl RelayUrl {
-    /// Whether nobody in between can read it without TLS: loopback, or an onion
-    /// service.
+    /// Returns true if the path is private without TLS: loopback or an onion service.
     pub fn is_inside(&self) -> bool {
         let host = self.at.host.as_str();
         host == "localhost"
@@ -90,7 +87,7 @@ impl FromStr for RelayUrl {
             _ => return Err(RelayUrlError),
         };
         let rest = rest.strip_suffix('/').unwrap_or(rest);
-        // A host alone has the port that its scheme stands for.
+        // Without a port, use the scheme's default.
         let at: HostPort = rest
             .parse()
             .or_else(|_| format!("{rest}:{port}").parse())
@@ -114,14 +111,14 @@ impl fmt::Display for RelayUrl {
 }
 
 impl Settings {
-    /// All relays: the one of `[server]` first, where the list does not have it.
+    /// Returns all relays, starting with the one in `[server]` unless the list also has it.
     pub fn all_relays(&self) -> Vec<Relay> {
         let server = self.server_relay();
         let server = server.map(Relay::new);
         server.into_iter().chain(self.relays.iter().cloned()).take(RELAYS_MAX).collect()
     }
 
-    /// The relay of `[server]`, where the list does not have it.
+    /// Returns the relay in `[server]`, unless the list also has it.
     fn server_relay(&self) -> Option<RelayUrl> {
         let url = self.server.url.as_deref()?.parse::<RelayUrl>().ok()?;
         (!self.relays.iter().any(|relay| relay.url == url)).then_some(url)
@@ -142,7 +139,7 @@ impl Settings {
             let onion = file.read_entry(i, "onion", ONION, |value| word(value, onion));
             let line = file.entry_line(i);
             let Some(url) = url else {
-                // A misspelt key was noted already, and is why.
+                // If a key is misspelt, that error is already recorded and explains this one.
                 if file.lacks(i, "url") {
                     file.mistake(SettingsError::RelayWithoutUrl { line });
                 }
@@ -156,7 +153,7 @@ impl Settings {
             }
             self.relays.push(Relay { url, key, insecure, onion });
         }
-        // The one of `[server]` is the first of them.
+        // The relay in `[server]` counts as the first.
         let room = RELAYS_MAX - usize::from(self.server_relay().is_some());
         if count > room {
             let line = file.entry_line(room);
@@ -165,7 +162,7 @@ impl Settings {
     }
 }
 
-/// Whether an onion service's name is well-formed; `None` for every other host.
+/// Checks that an onion address is well-formed. Returns `None` for any other host.
 fn is_onion(host: &str) -> Option<bool> {
     let name = host.strip_suffix(".onion")?;
     let letter = |byte: u8| byte.is_ascii_lowercase() || (b'2'..=b'7').contains(&byte);
@@ -191,7 +188,7 @@ fn key(text: &str) -> Result<[u8; 32], Hint> {
     Ok(key)
 }
 
-/// A key as the file has it.
+/// Formats a key for the file.
 pub(crate) fn key_text(key: &[u8; 32]) -> String {
     key.iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -1,4 +1,4 @@
-//! The settings themselves, their defaults and their meaning.
+//! The settings, their defaults and their parsing.
 
 use std::fs::File;
 use std::io::Read as _;
@@ -15,13 +15,13 @@ use crate::{Encoding, Hint, HostPort, Relay, SettingsError, TorPort};
 pub const SETTINGS_FILE: &str = "settings.toml";
 /// The largest file that is read.
 pub const SETTINGS_BYTES_MAX: u64 = 64 * 1024;
-/// The file of a new profile: every key, switched off, with its default.
+/// The file for a new profile, with every key commented out and showing its default.
 pub const TEMPLATE: &str = include_str!("template.toml");
 
-/// The most networks that can be trusted.
+/// Maximum trusted networks.
 pub const TRUSTED_MAX: usize = LIST_MAX;
 
-/// The most entries in a list.
+/// Maximum entries in a list.
 const LIST_MAX: usize = 64;
 
 pub(crate) const KNOWN: Known = &[
@@ -37,7 +37,7 @@ pub(crate) const KNOWN: Known = &[
     ("messages", &["read_receipts", "request_receipts"]),
 ];
 
-/// A profile's settings. [`Settings::default`] is what an empty file means.
+/// A profile's settings. [`Settings::default`] corresponds to an empty file.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Settings {
     /// `[identity]`
@@ -58,94 +58,93 @@ pub struct Settings {
     pub relays: Vec<Relay>,
 }
 
-/// `[identity]`: who one is.
+/// `[identity]`: the identity file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Identity {
-    /// The identity's file; from [`Settings::parse`] relative to the profile
-    /// folder, from [`Settings::load`] joined to it.
+    /// The identity file's path. [`Settings::parse`] leaves it relative to the profile directory,
+    /// and [`Settings::load`] joins it to that directory.
     pub path: PathBuf,
 }
 
-/// `[storage]`: where messages lie.
+/// `[storage]`: the message database.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Storage {
-    /// The database; relative as [`Identity::path`] is.
+    /// The database's path, resolved like [`Identity::path`].
     pub path: PathBuf,
 }
 
-/// `[network]`: the neighbourhood.
+/// `[network]`: links and local discovery.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Network {
-    /// The port for links. `None`: 45454, or any free one when that is taken.
-    /// A set port that is taken is an error.
+    /// The port for links. `None` means 45454, or any free port if that is taken. It is an error if
+    /// an explicit port is taken.
     pub tcp_port: Option<u16>,
     /// The interfaces to use. `None`: all but tunnels, containers and bridges.
     pub interfaces: Option<Vec<String>>,
-    /// Whether hello beacons are sent and heard.
+    /// True to send and receive hello beacons.
     pub beacons: bool,
-    /// Whether mDNS is used.
+    /// True to use mDNS.
     pub mdns: bool,
-    /// To whom this node shows itself.
+    /// The node's visibility.
     pub visibility: Visibility,
-    /// Nodes to link with besides those that are found.
+    /// Static peers to link with in addition to discovered ones.
     pub peers: Vec<HostPort>,
-    /// Whether envelopes of others are carried.
+    /// True to store and forward envelopes for others.
     pub carry: bool,
     /// Networks that may be used with Safety on; at most [`TRUSTED_MAX`].
     pub trusted: Vec<TrustedNetwork>,
 }
 
-/// To whom a node shows itself on the local network.
+/// A node's visibility on the local network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Visibility {
-    /// Sends beacons, dials and answers all.
+    /// Sends beacons, dials, and accepts all peers.
     #[default]
     Everyone,
-    /// Sends beacons and dials; answers contacts alone.
+    /// Sends beacons and dials, but accepts only contacts.
     Contacts,
-    /// Sends no beacon, dials none that it hears, answers nobody.
+    /// Sends no beacons, dials no discovered peers, and accepts none.
     Nobody,
 }
 
-/// `[server]`: the relay and the way to it.
+/// `[server]`: the relay and the route to it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Server {
-    /// A relay, `http` or `https`, host and port, nothing behind; the same as an
-    /// entry of `[[relays]]` with nothing but that.
+    /// A relay URL: `http` or `https`, host and port, with no path. Equivalent to a `[[relays]]`
+    /// entry with only `url`.
     pub url: Option<String>,
-    /// Whether everything that leaves the local network goes through Tor.
+    /// True to send all traffic that leaves the local network through Tor.
     pub safety_mode: bool,
-    /// Tor's SOCKS port. `None`: a private Tor is started, or a running one looked for.
+    /// Tor's SOCKS port. If `None`, a private Tor is started or a running one is detected.
     pub tor_socks: Option<TorPort>,
 }
 
-/// `[tor]`: what Tor needs where networks block it, or where it runs elsewhere.
+/// `[tor]`: settings for networks that block Tor, and for a Tor on another host.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Tor {
     /// The control port of the Tor that `tor_socks` names.
     pub control: Option<TorPort>,
-    /// Where that Tor hands links over, when it is not on this machine.
+    /// The address to which that Tor forwards links, if it is on another host.
     pub listen: Option<HostPort>,
-    /// Bridges, as Tor's `Bridge` takes them.
+    /// Bridges, in the syntax of Tor's `Bridge` option.
     pub bridges: Vec<String>,
-    /// Programs of their transports, as Tor's `ClientTransportPlugin` takes them.
+    /// Their pluggable transports, in the syntax of Tor's `ClientTransportPlugin` option.
     pub transports: Vec<String>,
 }
 
-/// `[user]`: what others see.
+/// `[user]`: the user's public details.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct User {
-    /// The name in one's card. `None` or empty: none.
+    /// The name in the user's card. `None` or empty means no name.
     pub username: Option<String>,
 }
 
-/// `[messages]`: what senders learn.
+/// `[messages]`: receipts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Messages {
-    /// Whether receipts of reading are sent.
+    /// True to send read receipts.
     pub read_receipts: bool,
-    /// Whether somebody who asks to be a contact gets a receipt before that is
-    /// decided.
+    /// True to acknowledge a contact request before it is accepted or declined.
     pub request_receipts: bool,
 }
 
@@ -177,24 +176,23 @@ impl Default for Network {
 }
 
 impl Settings {
-    /// Reads a file. Paths in it are taken from the file's own folder.
+    /// Loads a file, resolving its paths against the file's directory.
     ///
     /// # Errors
     ///
-    /// The first mistake in the file, or that it cannot be read. A file that is
-    /// missing is an error too: defaults in its place would switch off what it
-    /// said about safety.
+    /// The first error in the file, or a read error. A missing file is an error too, because
+    /// falling back to defaults could switch Safety off.
     pub fn load(file: &Path) -> Result<Self, SettingsError> {
         let (text, _) = read_text(file)?;
         let folder = file.parent().unwrap_or_else(|| Path::new(""));
         Ok(Self::parse(&text)?.in_folder(folder))
     }
 
-    /// Reads a file's text. Paths stay as they are written.
+    /// Parses a file's text. Paths are left as written.
     ///
     /// # Errors
     ///
-    /// The first mistake.
+    /// The first error in the text.
     pub fn parse(toml: &str) -> Result<Self, SettingsError> {
         let mut file = Document::parse(toml, KNOWN)?;
         let mut settings = Self::default();
@@ -208,7 +206,7 @@ impl Settings {
         Ok(settings)
     }
 
-    /// Takes relative paths as relative to `folder`.
+    /// Resolves relative paths against `folder`.
     #[must_use]
     pub fn in_folder(mut self, folder: &Path) -> Self {
         for path in [&mut self.identity.path, &mut self.storage.path] {
@@ -329,7 +327,7 @@ fn visibility(text: &str) -> Result<Visibility, Hint> {
     }
 }
 
-/// The text of a file that is small enough, and how it was saved.
+/// Reads a file within the size limit and returns its text and encoding.
 pub(crate) fn read_text(path: &Path) -> Result<(String, Encoding), SettingsError> {
     let unreadable = |error: std::io::Error| match error.kind() {
         std::io::ErrorKind::NotFound => SettingsError::Missing { path: path.to_owned() },

@@ -1,4 +1,4 @@
-//! Values that are more than a word: addresses, names, paths.
+//! Parsers for addresses, names and paths.
 
 use std::fmt;
 use std::net::{IpAddr, Ipv6Addr};
@@ -11,23 +11,23 @@ use crate::Hint;
 pub const USERNAME_BYTES_MAX: usize = 64;
 /// The longest host name that DNS can carry.
 const HOST_BYTES_MAX: usize = 253;
-/// The longest name of an interface that is taken.
+/// The maximum length of an interface name.
 const INTERFACE_BYTES_MAX: usize = 64;
-/// The longest line for Tor that is taken; those of bridges have some 200 bytes.
+/// The maximum length of a line for Tor. Bridge lines have about 200 bytes.
 const TOR_LINE_BYTES_MAX: usize = 2048;
 
 /// A host and a port: `name:port`, `1.2.3.4:port` or `[v6]:port`. Nothing is
 /// resolved.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HostPort {
-    /// A host name in lower case or an IP address, without brackets. Of a peer's link-local
-    /// address the interface may stand behind it: `fe80::1%wlan0`.
+    /// A lower-case host name or an IP address, without brackets. A peer's link-local address may
+    /// have an interface suffix: `fe80::1%wlan0`.
     pub host: String,
     /// The port, never 0.
     pub port: u16,
 }
 
-/// The text is no host and port.
+/// The text is not a valid host and port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected a host and a port, such as 192.168.1.7:45454 or [fe80::1]:45454")]
 pub struct HostPortError;
@@ -37,7 +37,7 @@ impl FromStr for HostPort {
 
     fn from_str(text: &str) -> Result<Self, HostPortError> {
         let (host, port) = text.rsplit_once(':').ok_or(HostPortError)?;
-        // `u16::from_str` takes a sign and leading zeros.
+        // `u16::from_str` would accept a sign and leading zeros.
         if !port.bytes().all(|byte| byte.is_ascii_digit()) || port.len() > 5 {
             return Err(HostPortError);
         }
@@ -64,7 +64,7 @@ impl fmt::Display for HostPort {
 
 fn host_name(host: &str) -> Option<String> {
     if let Ok(address) = host.parse::<IpAddr>() {
-        // A v6 address without brackets leaves open where it ends.
+        // An IPv6 address without brackets is ambiguous.
         return address.is_ipv4().then(|| address.to_string());
     }
     let label = |label: &str| {
@@ -76,13 +76,13 @@ fn host_name(host: &str) -> Option<String> {
             && !label.starts_with('-')
             && !label.ends_with('-')
     };
-    // A name of digits alone is a mistyped address.
+    // A name of only digits is a mistyped address.
     let numeric = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     let known = host.len() <= HOST_BYTES_MAX && !numeric && host.split('.').all(label);
     known.then(|| host.to_ascii_lowercase())
 }
 
-/// `host:port` in a list, or `[fe80::1%interface]:port`: such an address is another one on each
+/// Parses `host:port`, or `[fe80::1%interface]:port`, since a link-local address depends on the
 /// network.
 pub(crate) fn peer(text: &str) -> Result<HostPort, Hint> {
     let Some((address, rest)) = text.split_once('%') else {
@@ -96,7 +96,7 @@ pub(crate) fn peer(text: &str) -> Result<HostPort, Hint> {
     Ok(HostPort { host: format!("{host}%{}", interface(name)?), port })
 }
 
-/// `http://host[:port]` or `https://…`, nothing behind it.
+/// Parses `http://host[:port]` or `https://…`, with no path.
 pub(crate) fn server_url(text: &str) -> Result<String, Hint> {
     let (scheme, rest) = text.split_once("://").ok_or_else(|| with_scheme(text))?;
     let rest = rest.strip_suffix('/').unwrap_or(rest);
@@ -106,7 +106,7 @@ pub(crate) fn server_url(text: &str) -> Result<String, Hint> {
         "https" => 443,
         _ => return Err(Hint::None),
     };
-    // A host alone is parsed with the port that its scheme stands for.
+    // Without a port, validate with the scheme's default.
     let host = rest
         .parse::<HostPort>()
         .map(|host| host.to_string())
@@ -115,7 +115,7 @@ pub(crate) fn server_url(text: &str) -> Result<String, Hint> {
     Ok(format!("{scheme}://{}", host.to_ascii_lowercase()))
 }
 
-/// What an address without `https://` may have been meant to be.
+/// Suggests adding `https://` to an address that lacks a scheme.
 pub(crate) fn with_scheme(text: &str) -> Hint {
     let whole = format!("https://{text}");
     let is_one = !text.contains("://") && server_url(&whole).is_ok();
@@ -153,8 +153,8 @@ pub(crate) fn tor_port(text: &str) -> Result<TorPort, Hint> {
     text.parse().map(TorPort::Tcp).or(Err(Hint::None))
 }
 
-/// `socks5h://host:port` or `unix:/path`. The `h` says to other programs that Tor resolves
-/// names; here nothing else does, so it may be missing.
+/// Parses `socks5h://host:port` or `unix:/path`. The `h` tells other programs to let Tor resolve
+/// names. It is optional here, because we always do.
 pub(crate) fn tor_socks(text: &str) -> Result<TorPort, Hint> {
     if let Some(socket) = unix_socket(text) {
         return Ok(socket);
@@ -163,7 +163,7 @@ pub(crate) fn tor_socks(text: &str) -> Result<TorPort, Hint> {
     address.unwrap_or(text).parse().map(TorPort::Tcp).or(Err(Hint::None))
 }
 
-/// A path that is neither empty nor meant for a shell.
+/// Parses a path that is not empty and needs no shell expansion.
 pub(crate) fn path(text: &str) -> Result<PathBuf, Hint> {
     if text.is_empty() || text.contains('\0') || text.starts_with('~') || text.contains('\n') {
         return Err(Hint::None);
@@ -171,7 +171,7 @@ pub(crate) fn path(text: &str) -> Result<PathBuf, Hint> {
     Ok(PathBuf::from(text))
 }
 
-/// One line for Tor's own configuration: a bridge, or a transport's program.
+/// Parses one torrc value: a bridge or a transport.
 pub(crate) fn tor_line(text: &str) -> Result<String, Hint> {
     let text = text.trim();
     if text.is_empty() || text.len() > TOR_LINE_BYTES_MAX || text.contains(char::is_control) {
@@ -189,7 +189,7 @@ pub(crate) fn interface(text: &str) -> Result<String, Hint> {
     Ok(text.to_owned())
 }
 
-/// Characters that change the direction of writing.
+/// Returns true for Unicode bidirectional control characters.
 const fn turns(character: char) -> bool {
     matches!(character,
         '\u{061c}' | '\u{200e}' | '\u{200f}' // marks
@@ -197,7 +197,7 @@ const fn turns(character: char) -> bool {
         | '\u{2066}'..='\u{2069}') // isolates
 }
 
-/// A name as a card can carry it.
+/// Parses a name that is valid in a card.
 pub(crate) fn username(text: &str) -> Result<String, Hint> {
     let unfit = |c: char| c.is_control() || turns(c);
     if text.len() > USERNAME_BYTES_MAX || text.contains(unfit) {

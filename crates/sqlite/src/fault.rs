@@ -1,4 +1,4 @@
-//! What can be wrong with a store, and what to do about it.
+//! Classification of storage errors.
 
 use std::fs::{self, File};
 use std::io::Write as _;
@@ -6,42 +6,40 @@ use std::path::Path;
 
 use rusqlite::{Connection, Error, ErrorCode, ffi};
 
-/// A fault of the place where the data lies. Each prints as one line that says
-/// what to do.
+/// A storage error. Each prints as one line that says what to do.
 ///
-/// [`StoreFault::of`] is total: what is neither the disk's nor the file's fault
-/// is [`StoreFault::Internal`], a mistake in torTalk.
+/// [`StoreFault::of`] is total: anything not caused by the disk or the file is
+/// [`StoreFault::Internal`], a bug in torTalk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum StoreFault {
-    /// The disk is full. What was committed stays.
+    /// The disk is full. Committed data is intact.
     #[error("the disk is full: free some space and try again")]
     Full,
     /// The file system is read-only, or the file belongs to someone else.
     #[error("the disk or file is read-only: make it writable and try again")]
     ReadOnly,
-    /// The file is not a database, or its contents contradict themselves.
+    /// The file is not a database, or is corrupt.
     #[error("the database is damaged: move the file away, or restore it from a backup")]
     Damaged,
     /// Another process holds the database.
     #[error("the database is in use by another program: close it and try again")]
     Busy,
-    /// The disk did not do what it was asked to.
+    /// The disk reported an I/O error.
     #[error("the disk reported an error: check the system log and back up the folder")]
     Io,
-    /// A mistake in torTalk: the statement, not the store, is at fault.
+    /// A bug in torTalk: the statement is wrong, not the store.
     #[error("internal error: please report it, with the steps that led to it")]
     Internal,
 }
 
 impl StoreFault {
-    /// The fault behind an error of `rusqlite`.
+    /// Classifies a `rusqlite` error.
     ///
-    /// A value that does not have the type or range that a `STRICT` schema and
-    /// this program gave it counts as damage, and so does a statement that does
-    /// not fit the tables in the file: each one fits those that its program
-    /// made. A broken constraint is the caller's and gives
-    /// [`StoreFault::Internal`].
+    /// A value with a type or range that the `STRICT` schema and torTalk could not have written
+    /// counts as damage. So does a statement that does not fit the file's tables, since every
+    /// statement fits the tables that torTalk creates. A constraint violation is the caller's bug
+    /// and gives [`StoreFault::Internal`].
     pub fn of(error: &Error) -> Self {
         match error {
             Error::SqliteFailure(failure, Some(text))
@@ -59,9 +57,8 @@ impl StoreFault {
         }
     }
 
-    /// The fault behind an error on a connection. As [`StoreFault::of`], but that the disk is
-    /// looked at where it reports an error: a used-up quota is a full disk to people, and
-    /// SQLite does not tell them apart.
+    /// Like [`StoreFault::of`], but probes the disk after an I/O error. SQLite reports an exhausted
+    /// quota as a generic I/O error, while to the user it is a full disk.
     pub fn on(connection: &Connection, error: &Error) -> Self {
         let fault = Self::of(error);
         connection.path().map_or(fault, |path| fault.looked_at(Path::new(path)))
@@ -74,7 +71,7 @@ impl StoreFault {
         }
     }
 
-    /// The fault behind an error of the file system.
+    /// Classifies a file system error.
     pub fn of_io(error: &std::io::Error) -> Self {
         use std::io::ErrorKind;
         match error.kind() {
@@ -89,7 +86,7 @@ impl StoreFault {
 
     fn of_failure(failure: &ffi::Error) -> Self {
         match failure.extended_code {
-            // Growing the shared-memory file is where a full disk shows first.
+            // A full disk shows first when the shared-memory file grows.
             ffi::SQLITE_IOERR_SHMSIZE => return Self::Full,
             ffi::SQLITE_IOERR_SHORT_READ | ffi::SQLITE_IOERR_CORRUPTFS | ffi::SQLITE_IOERR_DATA => {
                 return Self::Damaged;
@@ -114,7 +111,7 @@ impl StoreFault {
     }
 }
 
-/// Whether the disk takes as much more as a small transaction needs.
+/// Returns true if the disk has room for a small transaction.
 fn has_room(database: &Path) -> bool {
     const BYTES: usize = 64 * 1024;
     let mut name = database.as_os_str().to_owned();

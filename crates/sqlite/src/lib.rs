@@ -1,25 +1,21 @@
-//! SQLite the way torTalk wants it: pragmas, migrations, a lock per folder and
-//! faults that say what to do.
+//! torTalk's SQLite setup: pragmas, migrations, a directory lock and actionable errors.
 //!
-//! Every promise of torTalk ("stored", "accepted", "delivered") rests on a
-//! commit that this crate's settings make durable: WAL with
-//! `synchronous=FULL`. The crate knows no table: the caller brings a
-//! [`Schema`] and gets a [`rusqlite::Connection`].
+//! Every torTalk guarantee ("stored", "accepted", "delivered") rests on a commit that this crate's
+//! settings make durable: WAL with `synchronous=FULL`. The crate defines no tables; the caller
+//! supplies a [`Schema`] and gets a [`rusqlite::Connection`].
 //!
-//! - [`open`]: creates or opens a file, refuses foreign, newer and damaged
-//!   ones, and brings an older one up to date
-//! - [`Schema`], [`Migration`]: numbered SQL files, each applied in its own
-//!   transaction
-//! - [`StoreFault`]: what went wrong with the store, from any
-//!   [`rusqlite::Error`], each with one line that says what to do
-//! - [`Wreck`]: what can still be read of a damaged database
-//! - [`DirLock`]: one process per profile; the kernel releases it
+//! - [`open`]: creates or opens a file, rejects foreign, newer and damaged ones, and migrates older
+//!   ones
+//! - [`Schema`], [`Migration`]: numbered SQL files, each applied in its own transaction
+//! - [`StoreFault`]: classification of any [`rusqlite::Error`], with a one-line message that says
+//!   what to do
+//! - [`Wreck`]: salvage of the readable parts of a damaged database
+//! - [`DirLock`]: one process per profile; released by the kernel
 //!
-//! Tables are written `STRICT` by convention: a value of the wrong type is then
-//! an error where it is written and damage where it is read.
+//! By convention tables are `STRICT`, so a value of the wrong type is an error on write and
+//! indicates damage on read.
 //!
-//! This crate never deletes or changes a damaged database, never looks into a row and
-//! never logs.
+//! This crate never deletes or modifies a damaged database, never inspects a row and never logs.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

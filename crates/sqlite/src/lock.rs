@@ -1,4 +1,4 @@
-//! One process per folder.
+//! A lock that restricts a directory to one process.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read as _, Seek as _, Write as _};
@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 
 use crate::StoreFault;
 
-/// The name of the lock's file inside the folder.
+/// The name of the lock file inside the directory.
 pub const LOCK_FILE: &str = "lock";
 
-/// The right to use a folder, held until it is dropped or the process ends,
-/// however it ends: the kernel holds the lock, the file stays.
+/// An exclusive lock on a directory, held until it is dropped or the process ends for any reason.
+/// The kernel holds the lock, and the file is never removed.
 ///
-/// While it is held the file contains the process id, for the message that a
-/// second process shows; an orderly end empties it.
+/// While the lock is held, the file contains the process id for a second process's error message. A
+/// clean exit empties it.
 #[derive(Debug)]
 #[must_use = "the lock is released when this value is dropped"]
 pub struct DirLock {
@@ -22,47 +22,47 @@ pub struct DirLock {
     is_ours: bool,
 }
 
-/// Why a folder could not be locked.
+/// Error from locking a directory.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum LockError {
-    /// Another process has it.
+    /// Another process holds the lock.
     #[error("{} is in use by {}: close that program first", dir.display(), holder(*pid))]
     InUse {
-        /// The folder.
+        /// The directory.
         dir: PathBuf,
-        /// The process that holds it, where it could be read.
+        /// The holder's process id, if it could be read.
         pid: Option<u32>,
     },
-    /// The folder does not exist.
+    /// The directory does not exist.
     #[error("{}: no such folder", dir.display())]
     NoFolder {
-        /// The folder.
+        /// The directory.
         dir: PathBuf,
     },
-    /// The disk does not let the lock be made.
+    /// A storage error prevented locking.
     #[error("{}: {fault}", dir.display())]
     Fault {
-        /// The folder.
+        /// The directory.
         dir: PathBuf,
-        /// What is wrong.
+        /// The underlying error.
         fault: StoreFault,
     },
 }
 
 impl DirLock {
-    /// Locks `dir`, without waiting.
+    /// Locks `dir` without blocking.
     ///
     /// # Errors
     ///
-    /// [`LockError::InUse`] when any other holder exists, this process included.
+    /// [`LockError::InUse`] if the lock is already held, even by this process.
     pub fn acquire(dir: &Path) -> Result<Self, LockError> {
         let fault = |error: io::Error| LockError::Fault {
             dir: dir.to_owned(),
             fault: StoreFault::of_io(&error),
         };
         let mut options = OpenOptions::new();
-        // Not truncated here: the file may be another process's.
+        // Do not truncate yet: another process may hold the lock.
         options.read(true).write(true).create(true).truncate(false);
         #[cfg(unix)]
         std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
@@ -80,7 +80,7 @@ impl DirLock {
             }
             Err(TryLockError::Error(error)) => return Err(fault(error)),
         }
-        // The id is information for others. A full disk must not forbid reading.
+        // The id is only informational. A full disk must not prevent reading the profile.
         let is_ours = holds_only_a_pid(&mut file);
         if is_ours && file.set_len(0).and_then(|()| file.rewind()).is_ok() {
             let _unwritten = write!(file, "{}", std::process::id());
@@ -94,12 +94,13 @@ impl Drop for DirLock {
         if self.is_ours {
             let _stale = self.file.set_len(0);
         }
-        // Closing it would not do while a process that is just being started has a copy.
+        // Closing is not enough while a freshly forked child holds a copy of the descriptor.
         let _released_when_closed = self.file.unlock();
     }
 }
 
-/// True for an empty file too. A crash can leave zero bytes in place of the digits.
+/// Returns true if the file is empty or holds only a process id. A crash can leave zero bytes in
+/// place of the digits.
 fn holds_only_a_pid(file: &mut File) -> bool {
     let mut bytes = Vec::new();
     file.take(16).read_to_end(&mut bytes).is_ok_and(|length| length < 16)
@@ -108,7 +109,7 @@ fn holds_only_a_pid(file: &mut File) -> bool {
 
 fn read_pid(file: &mut File) -> Option<u32> {
     let mut text = String::new();
-    // No process id has more digits; the file could be anything.
+    // Bound the read: no process id is longer, and the file could contain anything.
     file.take(16).read_to_string(&mut text).ok()?;
     text.trim().parse().ok()
 }

@@ -13,83 +13,80 @@ use crate::{Erasure, Migration, Schema, StoreFault};
 
 /// False in a browser, where files exist only inside SQLite's virtual file system.
 const HAS_FILE_SYSTEM: bool = cfg!(not(all(target_family = "wasm", target_os = "unknown")));
-/// How long a statement waits for another process's lock.
+/// Timeout for a statement waiting on another process's lock.
 pub const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
-/// Pages in the write-ahead log before it is copied into the file: 4 MiB.
+/// WAL size in pages that triggers a checkpoint (4 MiB).
 const CHECKPOINT_PAGES: i64 = 1_000;
-/// The log is reused from its beginning and not cut at a checkpoint, unless one
-/// transaction made it longer than this. Closing removes it. (Filling it with
-/// zeros beforehand was measured and gains nothing.)
+/// At a checkpoint the WAL is reused from the start, and truncated only if one transaction grew it
+/// beyond this size. Closing removes it. (Preallocating it with zeros was measured and gains
+/// nothing.)
 const LOG_BYTES_KEPT: i64 = 64 * 1024 * 1024;
-/// Up to this many pages the whole file is checked when it is opened (32 MiB,
-/// some tens of milliseconds); above, only the beginning of every table.
+/// Files of up to this many pages (32 MiB, some tens of milliseconds) are fully checked on open. In
+/// larger ones only the start of each table is checked.
 const CHECKED_PAGES_MAX: i64 = 8_192;
-/// Pages kept in memory. Where a million messages are stored, the inner pages of all trees fit,
-/// and a look reads its own rows alone.
+/// Size of the page cache. With a million messages it holds the interior pages of all B-trees, so a
+/// lookup reads only its leaf pages.
 const CACHE_KIB: i64 = 16 * 1024;
-/// The smallest page that a database can have.
+/// The minimum SQLite page size.
 const PAGE_BYTES_MIN: u64 = 512;
-/// Statements kept compiled per connection: more than any of our programs has, since one
-/// that falls out is compiled anew at each use.
+/// Capacity of the prepared statement cache. It exceeds the number of statements in any of our
+/// binaries, since an evicted one would be recompiled on each use.
 const STATEMENTS_KEPT: usize = 256;
 
-/// Why a database was not opened. Nothing was changed, except that migrations
-/// before a failing one stay applied.
+/// Error from opening a database. Nothing was changed, except that migrations before a failed one
+/// stay applied.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenError {
-    /// A newer program has written it.
+    /// The database was written by a newer version.
     #[error(
         "the {what} was written by a newer torTalk (schema {found}; this version supports \
          {known}): update torTalk"
     )]
     Newer {
-        /// The word for the database.
+        /// The database's name in messages.
         what: &'static str,
-        /// The schema number in the file.
+        /// The schema version in the file.
         found: u32,
-        /// The newest that this program knows.
+        /// The newest schema version supported.
         known: u32,
     },
-    /// Another program's database, or another kind of ours.
+    /// The file belongs to another application, or is a different kind of torTalk database.
     #[error("{}: not a {what} database: choose another path", path.display())]
     Foreign {
         /// The file.
         path: PathBuf,
-        /// The word for the database.
+        /// The database's name in messages.
         what: &'static str,
     },
-    /// The place is at fault.
+    /// A storage error.
     #[error("{}: {fault}", path.display())]
     Fault {
         /// The file.
         path: PathBuf,
-        /// What is wrong.
+        /// The underlying error.
         fault: StoreFault,
     },
-    /// A migration does not run: a mistake in torTalk. The file stays at the
-    /// version before it.
+    /// A migration failed, which is a bug in torTalk. The file stays at the previous version.
     #[error("{}: migration {number} failed ({reason}): please report this", path.display())]
     Migration {
         /// The file.
         path: PathBuf,
-        /// The migration.
+        /// The migration's number.
         number: u32,
-        /// What SQLite said.
+        /// SQLite's error message.
         reason: String,
     },
 }
 
-/// Opens the database at `path`, makes it when it is missing, and applies the
-/// migrations that it lacks.
+/// Opens the database at `path`, creating it if needed, and applies the pending migrations.
 ///
-/// A new file is readable by its owner alone, whatever the umask; an existing
-/// one is made so. Commits on the connection are durable when they return.
+/// New and existing files are made readable only by their owner, regardless of the umask. Commits
+/// on the connection are durable when they return.
 ///
 /// # Errors
 ///
-/// See [`OpenError`]. Whether the file is ours is looked at before the first
-/// byte of it is changed.
+/// See [`OpenError`]. The file is identified as ours before any byte of it is changed.
 pub fn open(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     open_file(path, schema).map_err(|error| match error {
         OpenError::Fault { path, fault } => {
@@ -104,7 +101,7 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
         |fault: StoreFault| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
     let sql = |error: rusqlite::Error| fault(StoreFault::of(&error));
 
-    // An absolute path cannot be taken for a `file:` URI.
+    // An absolute path cannot be mistaken for a `file:` URI.
     let absolute = if HAS_FILE_SYSTEM { std::path::absolute(path) } else { Ok(path.to_owned()) };
     let path = &absolute.map_err(|error| fault(StoreFault::of_io(&error)))?;
     if HAS_FILE_SYSTEM {
@@ -112,13 +109,13 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     }
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let mut connection = Connection::open_with_flags(path, flags).map_err(sql)?;
-    // SQLite falls back to reading alone without a word.
+    // SQLite silently falls back to read-only mode.
     if connection.is_readonly("main").map_err(sql)? {
         return Err(fault(StoreFault::ReadOnly));
     }
 
     if schema.sharing == Sharing::Nobody {
-        // Before the first look, or the memory is there already.
+        // Must precede the first read, which would create the shared memory.
         let mode = Some("EXCLUSIVE");
         connection.pragma_update_and_check(None, "locking_mode", mode, |_| Ok(())).map_err(sql)?;
     }
@@ -134,12 +131,11 @@ fn open_file(path: &Path, schema: &Schema) -> Result<Connection, OpenError> {
     Ok(connection)
 }
 
-/// Reads the whole database and checks that it agrees with itself. Takes about
-/// a second per gigabyte.
+/// Checks the integrity of the whole database. Takes about a second per gigabyte.
 ///
 /// # Errors
 ///
-/// [`StoreFault::Damaged`] where it does not.
+/// [`StoreFault::Damaged`] if the check fails.
 pub fn check(connection: &Connection) -> Result<(), StoreFault> {
     let verdict: String = connection
         .query_row("PRAGMA quick_check(1)", [], |row| row.get(0))
@@ -147,7 +143,7 @@ pub fn check(connection: &Connection) -> Result<(), StoreFault> {
     if verdict == "ok" { Ok(()) } else { Err(StoreFault::Damaged) }
 }
 
-/// Makes the file, empty, or sees that the one there can be a database.
+/// Creates an empty file, or checks that the existing one could be a database.
 fn prepare_file(path: &Path) -> Result<(), StoreFault> {
     let io = |error: io::Error| StoreFault::of_io(&error);
     let mut options = OpenOptions::new();
@@ -156,17 +152,16 @@ fn prepare_file(path: &Path) -> Result<(), StoreFault> {
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     match options.open(path) {
         Ok(file) => {
-            // A umask can have taken the owner's rights too.
+            // The umask may also have removed the owner's permissions.
             let metadata = file.metadata().map_err(io)?;
             restrict_mode(&metadata, |mode| file.set_permissions(mode)).map_err(io)?;
             file.sync_all().and_then(|()| sync_dir(path)).map_err(io)
         }
-        // Not opened here: closing a second descriptor of a file drops the locks
-        // that SQLite holds on it in this process.
+        // Do not open it here: closing a second descriptor would drop the locks that SQLite holds
+        // on the file in this process.
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             let metadata = fs::metadata(path).map_err(io)?;
-            // SQLite would take what is left of a header for an empty file and
-            // write over it.
+            // SQLite would treat a partial header as an empty file and overwrite it.
             if metadata.len() > 0 && metadata.len() < PAGE_BYTES_MIN {
                 return Err(StoreFault::Damaged);
             }
@@ -176,8 +171,8 @@ fn prepare_file(path: &Path) -> Result<(), StoreFault> {
     }
 }
 
-/// Takes the rights of others away from a file that is known to be ours, and
-/// from what SQLite keeps beside it.
+/// Removes group and other permissions from a database known to be ours, and from its auxiliary
+/// files.
 fn restrict_existing(path: &Path) -> io::Result<()> {
     for suffix in ["", "-wal", "-shm"] {
         let mut name = path.as_os_str().to_owned();
@@ -211,7 +206,7 @@ fn restrict_mode(
     Ok(())
 }
 
-/// A new name is durable when its folder is.
+/// Fsyncs the parent directory, which makes a new file name durable.
 fn sync_dir(path: &Path) -> io::Result<()> {
     match path.parent() {
         Some(dir) if cfg!(unix) => File::open(dir)?.sync_all(),
@@ -219,31 +214,30 @@ fn sync_dir(path: &Path) -> io::Result<()> {
     }
 }
 
-/// What protects against a file that was made by someone else. Changes nothing
-/// in the file.
+/// Hardens the connection against untrusted files. Does not modify the file.
 fn restrict(connection: &Connection) -> rusqlite::Result<()> {
     connection.busy_timeout(BUSY_TIMEOUT)?;
     for (setting, on) in [
         (DbConfig::SQLITE_DBCONFIG_DEFENSIVE, true),
         (DbConfig::SQLITE_DBCONFIG_TRUSTED_SCHEMA, false),
-        // A misspelt column in double quotes is an error, not a string.
+        // Make a misspelt double-quoted column an error instead of a string.
         (DbConfig::SQLITE_DBCONFIG_DQS_DML, false),
         (DbConfig::SQLITE_DBCONFIG_DQS_DDL, false),
-        // Else a statement whose values could decide for another index is compiled anew at
+        // Otherwise a statement whose parameters could affect the choice of index is recompiled on
         // each use.
         (DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true),
     ] {
         connection.set_db_config(setting, on)?;
     }
     connection.pragma_update(None, "cell_size_check", true)?;
-    // A page that fails to be read from a map is a signal, not an error.
+    // With mmap, a failed read raises a signal instead of returning an error.
     connection.pragma_update_and_check(None, "mmap_size", 0, |_| Ok(())).or_else(no_rows)?;
     connection.set_prepared_statement_cache_capacity(STATEMENTS_KEPT);
     Ok(())
 }
 
-/// What is done to open a file is the same for every file: where that fails in a
-/// way that no disk or other process causes, it is the file.
+/// Maps an internal error during opening to damage. The steps are the same for every file, so a
+/// failure not caused by the disk or another process is the file's.
 const fn at_open(fault: StoreFault) -> StoreFault {
     match fault {
         StoreFault::Internal => StoreFault::Damaged,
@@ -251,7 +245,7 @@ const fn at_open(fault: StoreFault) -> StoreFault {
     }
 }
 
-/// Whether the file is ours, and its schema number. Only reads.
+/// Checks that the file is ours and returns its schema version. Read-only.
 fn recognise(connection: &Connection, path: &Path, schema: &Schema) -> Result<u32, OpenError> {
     let fault =
         |fault: StoreFault| OpenError::Fault { path: path.to_owned(), fault: at_open(fault) };
@@ -272,22 +266,21 @@ fn recognise(connection: &Connection, path: &Path, schema: &Schema) -> Result<u3
     Ok(found)
 }
 
-/// How our files are written.
+/// Sets the pragmas for durability and erasure.
 fn configure(connection: &Connection, erasure: Erasure) -> rusqlite::Result<()> {
     let mode: String = connection.query_row("PRAGMA journal_mode=WAL", [], |row| row.get(0))?;
     if mode != "wal" {
-        // A file system without shared memory between processes.
+        // The file system does not support shared memory between processes.
         return Err(rusqlite::Error::SqliteFailure(
             rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_CANTOPEN),
             None,
         ));
     }
     connection.pragma_update(None, "synchronous", "FULL")?;
-    // Elsewhere than on macOS these two do nothing; there fsync alone does not
-    // reach the disk.
+    // These two matter only on macOS, where plain fsync does not reach the disk.
     connection.pragma_update(None, "fullfsync", true)?;
     connection.pragma_update(None, "checkpoint_fullfsync", true)?;
-    // Sorting may spill rows: never to a file.
+    // Sorts must never spill rows to a file.
     connection.pragma_update(None, "temp_store", "MEMORY")?;
     let erase = match erasure {
         Erasure::Pages => "ON",
@@ -320,7 +313,7 @@ fn check_cheaply(connection: &Connection) -> Result<(), StoreFault> {
         .map_err(sql)?;
     for name in names {
         let quoted = name.replace('"', "\"\"");
-        // Not through an index, which would be read in the table's place.
+        // Bypass indexes, which SQLite would read instead of the table.
         let first = format!("SELECT 1 FROM \"{quoted}\" NOT INDEXED LIMIT 1");
         connection.prepare(&first).and_then(|mut first| first.exists([])).map_err(sql)?;
     }
@@ -337,8 +330,8 @@ fn migrate(
     let mut switched = false;
     for migration in missing {
         let failed = |error: rusqlite::Error| match StoreFault::of(&error) {
-            // A migration that does not fit its file is a mistake until shown
-            // otherwise: the file has just passed its check.
+            // The file has just passed its check, so treat a migration that does not fit it as a
+            // bug.
             StoreFault::Internal | StoreFault::Damaged => OpenError::Migration {
                 path: path.to_owned(),
                 number: migration.number,
@@ -347,8 +340,8 @@ fn migrate(
             fault => OpenError::Fault { path: path.to_owned(), fault },
         };
         if !switched {
-            // Rebuilding a table drops the old one, which must not cascade. The
-            // references are checked before each commit instead.
+            // Rebuilding a table drops the old one, which must not cascade. Foreign keys are
+            // checked before each commit instead.
             connection.pragma_update(None, "foreign_keys", false).map_err(failed)?;
             switched = true;
         }
@@ -363,7 +356,7 @@ fn apply(
     migration: &Migration,
 ) -> rusqlite::Result<()> {
     let transaction = connection.transaction_with_behavior(TransactionBehavior::Immediate)?;
-    // Another process may have been faster.
+    // Another process may have applied it already.
     let version: i64 = transaction.query_row("PRAGMA user_version", [], |row| row.get(0))?;
     if version >= i64::from(migration.number) {
         return transaction.rollback();
@@ -385,13 +378,13 @@ fn apply(
 
 fn one_line(error: &rusqlite::Error) -> String {
     match error {
-        // Its own text repeats the whole SQL.
+        // Its `Display` repeats the whole SQL.
         rusqlite::Error::SqlInputError { msg, .. } => msg.clone(),
         error => error.to_string().replace(['\n', '\r'], " "),
     }
 }
 
-/// Some pragmas answer with a row only where the build supports them.
+/// Ignores a missing result row. Some pragmas return one only if the build supports them.
 fn no_rows(error: rusqlite::Error) -> rusqlite::Result<()> {
     match error {
         rusqlite::Error::QueryReturnedNoRows => Ok(()),

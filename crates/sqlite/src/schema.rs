@@ -1,39 +1,39 @@
-//! What a caller says about its database.
+//! The caller's description of its database.
 
-/// One numbered step of a schema.
+/// One numbered schema migration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Migration {
-    /// Its number: 1 for the first, then one more each. The database carries
-    /// the number of the last one applied as its `user_version`.
+    /// The migration's number, counting from 1. The database stores the last one applied as its
+    /// `user_version`.
     pub number: u32,
-    /// SQL statements without `BEGIN`, `COMMIT` or pragmas. Published ones are
-    /// never changed: a later one mends them.
+    /// SQL statements without `BEGIN`, `COMMIT` or pragmas. A published migration is never changed;
+    /// fix it with a later one.
     pub sql: &'static str,
 }
 
-/// How far deleted bytes are overwritten inside the database file.
+/// How thoroughly deleted bytes are overwritten in the database file.
 ///
-/// Neither reaches the write-ahead log, what the file system copied or what an
-/// SSD keeps. Keys therefore never lie in a database.
+/// Neither mode covers the write-ahead log, file system copies or data retained by an SSD. Keys are
+/// therefore never stored in a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Erasure {
-    /// Everything deleted is zeroed, pages that become free included
-    /// (`secure_delete=ON`). Costs writes; for what a person wrote.
+    /// Zeroes all deleted data, including freed pages (`secure_delete=ON`). Costs extra writes; use
+    /// for users' messages.
     Pages,
-    /// Zeroed where the page is written anyway (`secure_delete=FAST`). Free of
-    /// cost; for what is sealed to someone else's key.
+    /// Zeroes deleted data only on pages that are written anyway (`secure_delete=FAST`). Costs
+    /// nothing; use for data sealed to someone else's key.
     Cells,
 }
 
-/// With whom a connection shares its database.
+/// Sharing of a database with other connections.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Sharing {
     Connections,
     Nobody,
 }
 
-/// A database as the caller wants it.
+/// The schema and settings of a database.
 #[derive(Debug, Clone, Copy)]
 pub struct Schema {
     pub(crate) what: &'static str,
@@ -44,13 +44,13 @@ pub struct Schema {
 }
 
 impl Schema {
-    /// Describes a database. `what` is the word for it in messages ("profile",
-    /// "relay store"). `application_id` is its mark in the file's header.
+    /// Describes a database. `what` is its name in messages ("profile", "relay store"), and
+    /// `application_id` identifies it in the file header.
     ///
     /// # Panics
     ///
-    /// If `application_id` is zero or over `i32::MAX`, or if the migrations are
-    /// not numbered 1, 2, 3 …: in a `const` this is an error of the compiler.
+    /// If `application_id` is zero or above `i32::MAX`, or if the migrations are not numbered 1, 2,
+    /// 3 …. In a `const` this is a compile error.
     pub const fn new(
         what: &'static str,
         application_id: u32,
@@ -73,22 +73,21 @@ impl Schema {
         Self { what, application_id, erasure, sharing: Sharing::Connections, migrations }
     }
 
-    /// The same for a database that one connection has at a time. It needs no memory that
-    /// is shared through a file: where the disk takes no more of that, the system ends the
-    /// process, and no error comes before.
+    /// Restricts the database to one connection at a time. This avoids the memory-mapped shared
+    /// file, which makes the OS kill the process without an error if the disk is full.
     #[must_use]
     pub const fn for_one_connection(self) -> Self {
         Self { sharing: Sharing::Nobody, ..self }
     }
 
-    /// The same as it was with the migration of this number, or as it is.
+    /// Returns the schema as of migration `version`, or the whole schema if that is newer.
     #[must_use]
     pub fn up_to(&self, version: u32) -> Self {
         let count = usize::try_from(version).unwrap_or(usize::MAX).min(self.migrations.len());
         Self { migrations: &self.migrations[..count], ..*self }
     }
 
-    /// The number of the newest migration that this program knows.
+    /// Returns the number of the newest known migration.
     pub const fn version(&self) -> u32 {
         self.migrations.len() as u32
     }

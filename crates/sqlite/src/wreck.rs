@@ -1,4 +1,4 @@
-//! Reading what can be read of a damaged database. Nothing in it is changed.
+//! Salvage of the readable parts of a damaged database, which is never modified.
 
 use std::fs;
 use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
@@ -10,15 +10,15 @@ use rusqlite::{Connection, ErrorCode, OpenFlags, Row, Statement, params_from_ite
 use crate::open::{OpenError, open};
 use crate::{Schema, StoreFault};
 
-/// A table is given up when nothing readable is behind so many numbers. A damaged page hides
-/// a hundred, one that leads to others some ten thousand.
+/// A table is abandoned after this many row ids without a readable row. A damaged leaf page hides
+/// about a hundred rows, and an interior page some ten thousand.
 const GAP_MAX: i64 = 1_000_000;
-/// Steps through a gap grow with it: this part of what lies behind a long one may be lost.
+/// The skip size grows with the gap, so up to 1/N of a long gap's length may be lost after it.
 const GAP_STEPS: i64 = 32;
-/// The first words of every SQLite file.
+/// The magic string at the start of every SQLite file.
 const MAGIC: &[u8; 16] = b"SQLite format 3\0";
-/// Where its header has the size of a page, the number of changes, the schema's number, and
-/// for which number of changes its count of pages holds.
+/// Header offsets of the page size, the change counter, the schema version, and the change counter
+/// for which the page count is valid.
 const PAGE_SIZE_AT: usize = 16;
 const CHANGES_AT: usize = 24;
 const VERSION_AT: usize = 60;
@@ -30,17 +30,18 @@ const HEADER_BYTES: usize = 100;
 pub struct Wreck {
     connection: Connection,
     version: u32,
-    /// A copy with a new beginning, where that of the file is lost.
+    /// A copy with a rebuilt header and schema, if the original's are lost.
     copy: Option<Scratch>,
 }
 
 impl Wreck {
-    /// Opens what is left of the database at `path`. `scratch` names a file that does not
-    /// exist, on a disk with room for a copy; it is gone again with the value.
+    /// Opens the damaged database at `path`. `scratch` is a non-existent path on a disk with room
+    /// for a copy; that file is removed on drop.
     ///
     /// # Errors
-    /// [`OpenError::Newer`] for a database of a newer program, [`OpenError::Fault`] where
-    /// nothing at all can be read.
+    ///
+    /// [`OpenError::Newer`] if the database is from a newer version, [`OpenError::Fault`] if
+    /// nothing can be read.
     pub fn open(path: &Path, schema: &Schema, scratch: &Path) -> Result<Self, OpenError> {
         let fault = |fault| OpenError::Fault { path: path.to_owned(), fault };
         if let Ok((connection, version)) = look(path) {
@@ -63,28 +64,29 @@ impl Wreck {
         Ok(Self { connection, version, copy: Some(copy) })
     }
 
-    /// The number of its schema, as far as that can be told.
+    /// Returns the schema version, as far as it can be determined.
     pub const fn version(&self) -> u32 {
         self.version
     }
 
-    /// Whether the whole file agrees with itself.
+    /// Returns true if the whole file passes the integrity check.
     pub fn is_sound(&self) -> bool {
         let verdict = "PRAGMA integrity_check(1)";
         let verdict = self.connection.query_row(verdict, [], |row| row.get::<_, String>(0));
         self.copy.is_none() && verdict.is_ok_and(|verdict| verdict == "ok")
     }
 
-    /// The number that a query gives; `None` where it meets with damage.
+    /// Runs a query for a single number. Returns `None` if it hits damage.
     pub fn number(&self, query: &str) -> Option<i64> {
         self.connection.query_row(query, [], |row| row.get(0)).ok()
     }
 
-    /// Copies every row that can be read into an empty database of the same schema. What
-    /// breaks one of its constraints is left out, but for references to missing rows.
+    /// Copies every readable row into an empty database of the same schema. Rows that violate a
+    /// constraint other than a foreign key are skipped.
     ///
     /// # Errors
-    /// When the other database cannot be written.
+    ///
+    /// If the target database cannot be written.
     pub fn copy_into(&self, fresh: &Connection) -> Result<(), StoreFault> {
         fresh.pragma_update(None, "foreign_keys", false)?;
         fresh.execute_batch("BEGIN IMMEDIATE")?;
@@ -107,7 +109,7 @@ impl Wreck {
             );
             return self.copy_numbered(&from, &mut insert);
         }
-        // From both ends to where it is damaged; what is there twice is ignored.
+        // Copy from both ends up to the damage. Duplicates are ignored.
         let backwards = table.key.join(" DESC, ") + " DESC";
         for order in [table.key.join(", "), backwards] {
             let from = format!("SELECT 0, {columns} FROM {name} WHERE ?1 = 0 ORDER BY {order}");
@@ -118,7 +120,7 @@ impl Wreck {
         Ok(())
     }
 
-    /// Goes on behind each place that cannot be read.
+    /// Copies a table by row id, skipping past each unreadable range.
     fn copy_numbered(&self, from: &str, insert: &mut Statement<'_>) -> Result<(), StoreFault> {
         let (mut after, mut last) = (0, 0);
         while after - last < GAP_MAX {
@@ -134,7 +136,7 @@ impl Wreck {
         Ok(())
     }
 
-    /// Copies rows until one cannot be read; `after` is the number of the last one then.
+    /// Copies rows until one is unreadable, and sets `after` to the last row id copied.
     fn copy_rows(
         &self,
         from: &str,
@@ -162,21 +164,21 @@ impl Wreck {
     }
 }
 
-/// How much of what was asked for could be read.
+/// The extent to which a query's rows were readable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Copied {
     All,
     Part,
 }
 
-/// A row's number and its columns.
+/// Returns a row's id and its columns.
 fn values(row: &Row<'_>) -> rusqlite::Result<(i64, Vec<Value>)> {
     let count = row.as_ref().column_count();
     let columns = (1..count).map(|column| row.get(column)).collect::<Result<_, _>>()?;
     Ok((row.get(0)?, columns))
 }
 
-/// A table of a sound database; its names are quoted.
+/// A table of an intact database, with quoted names.
 struct Table {
     name: String,
     columns: Vec<String>,
@@ -215,17 +217,17 @@ fn quoted(name: &str) -> String {
     format!("\"{}\"", name.replace('"', "\"\""))
 }
 
-/// Opens a file for reading alone, and reads the number of its schema.
+/// Opens a file read-only and reads its schema version.
 fn look(path: &Path) -> rusqlite::Result<(Connection, u32)> {
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let connection = Connection::open_with_flags(path, flags)?;
-    // One line that is damaged in the list of tables is no reason to read none of them.
+    // One damaged schema entry must not prevent reading the other tables.
     connection.pragma_update(None, "writable_schema", true)?;
     let version = connection.query_row("PRAGMA user_version", [], |row| row.get(0))?;
     Ok((connection, version))
 }
 
-/// Whether the list of tables names all of a schema.
+/// Returns true if the database has all tables of `schema`.
 fn has_tables(connection: &Connection, schema: &Schema, scratch: &Path) -> Result<bool, OpenError> {
     let sound = Scratch(scratch.to_owned());
     let model = open(&sound.0, schema)?;
@@ -233,7 +235,7 @@ fn has_tables(connection: &Connection, schema: &Schema, scratch: &Path) -> Resul
         path: scratch.to_owned(),
         fault: StoreFault::of(&error),
     })?;
-    // No row is read for it.
+    // Preparing the statement reads no rows.
     let is_there = |table: &Table| {
         let all = table.columns.join(", ");
         connection.prepare(&format!("SELECT {all} FROM {}", table.name)).is_ok()
@@ -248,9 +250,9 @@ fn version_in_header(path: &Path) -> Option<u32> {
     version.filter(|version| *version > 0 && header.starts_with(MAGIC))
 }
 
-/// Copies a file and gives the copy the beginning and the list of tables of a new database.
-/// One that was made by the same steps has its tables at the same pages; whatever else is
-/// found there is no row of theirs.
+/// Copies a damaged file and gives the copy the header and schema pages of a new database. A
+/// database created by the same migrations has its tables at the same pages; anything else found
+/// there is not one of their rows.
 fn begin_anew(damaged: &Path, copy: &Path, schema: &Schema) -> Result<(), OpenError> {
     let io = |error: std::io::Error| OpenError::Fault {
         path: copy.to_owned(),
@@ -267,7 +269,7 @@ fn begin_anew(damaged: &Path, copy: &Path, schema: &Schema) -> Result<(), OpenEr
             pages.query_map([], |row| row.get::<_, u32>(0).map(u64::from))?.collect()
         })
         .map_err(sql)?;
-    // Closing moves everything from its log into the file.
+    // Closing checkpoints the WAL into the file.
     model.close().map_err(|(_, error)| sql(error))?;
     let sound = fs::read(copy).map_err(io)?;
     let size = u64::from(u16::from_be_bytes([sound[PAGE_SIZE_AT], sound[PAGE_SIZE_AT + 1]]));
@@ -279,31 +281,31 @@ fn begin_anew(damaged: &Path, copy: &Path, schema: &Schema) -> Result<(), OpenEr
         file.seek(SeekFrom::Start(at)).map_err(io)?;
         file.write_all(&sound[from..to]).map_err(io)?;
     }
-    // So the pages are counted and not believed.
+    // Invalidate the header's page count, so that SQLite recomputes it.
     let mut valid_for = sound[CHANGES_AT..CHANGES_AT + 4].to_vec();
     valid_for[3] ^= 1;
     file.seek(SeekFrom::Start(VALID_FOR_AT as u64)).map_err(io)?;
     file.write_all(&valid_for).map_err(io)?;
-    // What was written last may be in the log alone.
+    // The latest writes may exist only in the WAL.
     match fs::copy(log_of(damaged), log_of(copy)) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(io(error)),
         _ => Ok(()),
     }
 }
 
-/// Where the log of a database is.
+/// Returns the path of a database's WAL.
 fn log_of(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push("-wal");
     name.into()
 }
 
-/// Of a file that is in memory.
+/// Converts an offset into a file that is held in memory.
 fn usize_of(at: u64) -> usize {
     usize::try_from(at).unwrap_or(usize::MAX)
 }
 
-/// A database that is gone with this value.
+/// A temporary database that is deleted on drop.
 #[derive(Debug)]
 struct Scratch(PathBuf);
 
@@ -312,7 +314,7 @@ impl Drop for Scratch {
         for end in ["", "-wal", "-shm", "-journal"] {
             let mut name = self.0.clone().into_os_string();
             name.push(end);
-            // What stays is replaced by the next attempt.
+            // The next attempt replaces anything left behind.
             let _gone = fs::remove_file(name);
         }
     }

@@ -1,8 +1,8 @@
-//! What a profile's database holds after the power went off, at every moment of a
-//! piece of work: whole transactions, and every one that was promised (GSP-01,
+//! Crash consistency of the profile's database. Simulates a power loss at every point of a workload
+//! and checks that only whole transactions survive, including every acknowledged one (GSP-01,
 //! GSP-28).
 //!
-//! `cargo xtask show crashes --store node`; `tortalk_testkit::crash` says how.
+//! Run with `cargo xtask show crashes --store node`. See `tortalk_testkit::crash` for the method.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -34,21 +34,21 @@ fn main() -> ExitCode {
 struct Node;
 
 const PEOPLE: u8 = 5;
-/// Messages and envelopes bear the number of the commit that made them; what
-/// comes in bulk the numbers from here on.
+/// First number for bulk messages. Other messages and envelopes are numbered after the commit that
+/// creates them.
 const BULK: u8 = 80;
 const NUMBERS: u8 = 120;
 const COMMITS: u8 = 52;
-/// The first numbers of what is beside the talk: envelopes that are carried, that
-/// have arrived and are not opened, people who ask, and what they say.
+/// First numbers of the background data: carried, arrived and unopened envelopes, requesters and
+/// their requests.
 const CARRIED: u8 = 52;
 const ARRIVED: u8 = 180;
 const UNOPENED: u8 = 120;
 const STRANGER: u8 = 60;
 const ASKED: u8 = 130;
-/// What a check adds.
+/// Number of the data that the check inserts.
 const PROBE: u8 = 250;
-/// Some rows take several pages.
+/// Text length that makes a row span several pages.
 const LONG: usize = 5_000;
 
 impl Subject for Node {
@@ -67,7 +67,7 @@ impl Subject for Node {
         )?;
         let mut store = store.ok_or("no store")?;
         for n in 1..COMMITS {
-            // Closing it copies the log into the file, and removes it.
+            // Closing checkpoints the WAL and removes it.
             if matches!(n % 26, 9 | 18 | 25) {
                 drop(store);
                 store = Store::open(&path, key(), entropy()).map_err(said)?;
@@ -88,7 +88,7 @@ impl Subject for Node {
                 let before = content(&store)?;
                 (store, before)
             }
-            // The profile is made again then.
+            // The profile is then created again.
             Err(StoreError::NotThere { .. }) => {
                 let store = Store::create(&path, key(), entropy()).map_err(said)?;
                 (store, NOTHING.to_owned())
@@ -135,15 +135,15 @@ fn probe() -> [Write; 2] {
     ]
 }
 
-/// What belongs together in commit `n`, as the machine would write it.
+/// Returns the writes of commit `n`, as the state machine would group them.
 fn writes(n: u8) -> Vec<Write> {
     let mut writes = talk(n);
     writes.extend(beside(n));
     writes
 }
 
-/// What goes on beside the talk: carrying, requests and relays. Each part begins
-/// something in one commit and ends it, or goes on with it, in a later one.
+/// Returns the background writes: carrying, requests and relays. Each starts something in one
+/// commit and finishes or continues it in a later one.
 fn beside(n: u8) -> Vec<Write> {
     let who = n % PEOPLE;
     let until = UnixMillis((u64::from(n) + 30) * HOUR);
@@ -197,13 +197,13 @@ fn talk(n: u8) -> Vec<Write> {
     let text = format!("message {n} about the harbour");
     let at = |hours: u8| UnixMillis((u64::from(n) + u64::from(hours)) * HOUR);
     match n % 8 {
-        // A message that was written and sealed.
+        // An outgoing message and its envelope.
         0 | 3 => sent(n, who, &text),
-        // A message that came, and the receipt for it.
+        // An incoming message and its receipt.
         1 | 4 => received(n, who, Body::Text(text)),
-        // A long one.
+        // A long incoming message.
         6 => received(n, who, Body::Text("long and longer ".repeat(LONG / 16))),
-        // The receipt for the message that was sent in commit `n` - 2.
+        // The receipt for the message sent in commit `n` - 2.
         2 | 5 => {
             let message_id = message_id(n - 2);
             let kind = ReceiptKind::Delivered;
@@ -231,7 +231,7 @@ fn talk(n: u8) -> Vec<Write> {
     }
 }
 
-/// The id of envelope `n`. A check asks for all of them.
+/// Returns the id of envelope `n`. Cached, because each check queries all of them.
 fn id(n: u8) -> EnvelopeId {
     static IDS: LazyLock<Vec<EnvelopeId>> =
         LazyLock::new(|| (0..=u8::MAX).map(|n| envelope(n).id()).collect());
@@ -260,7 +260,7 @@ fn received(n: u8, from: u8, body: Body) -> Vec<Write> {
     ]
 }
 
-/// Many messages at once, as after a day away.
+/// Returns a batch of incoming messages, as after a day offline.
 fn bulk(n: u8) -> Vec<Write> {
     (BULK..NUMBERS)
         .filter(|number| number % 3 == n % 3 || n > COMMITS / 2)
@@ -268,7 +268,7 @@ fn bulk(n: u8) -> Vec<Write> {
         .collect()
 }
 
-/// A hash over everything that the store answers.
+/// Returns a hash over the results of all store queries.
 fn content(store: &Store) -> Result<String, Problem> {
     read(store)
         .map(|text| hex::encode(hash::labelled(b"content", &[text.as_bytes()])))
@@ -319,8 +319,7 @@ fn read(store: &Store) -> Result<String, StoreError> {
     Ok(text)
 }
 
-/// What the database's own check finds, indexes included, which opening it
-/// passes over.
+/// Runs SQLite's full integrity checks, including indexes, which opening the store skips.
 fn contradictions(path: &Path) -> Result<(), Problem> {
     let other = rusqlite::Connection::open(path).map_err(said)?;
     let verdict: String =

@@ -1,16 +1,15 @@
-//! How fast the store is, beside plain SQLite in the same run on the same disk.
+//! Benchmarks the store against plain SQLite, in the same run and on the same disk.
 //!
-//! `cargo run --release -p tortalk-store --example store_speed`, with another number of
-//! messages behind `--`
+//! Run `cargo run --release -p tortalk-store --example store_speed`, optionally with a message
+//! count after `--`. It measures:
 //!
-//! - a message and its envelope durable, one commit each: the store, and a loop
-//!   that inserts two rows of the same sizes;
-//! - opening a store of 100,000 messages, and bringing one of the first schema up to date;
-//! - reading them all for the search, beside other work, and a loop that reads as many rows
-//!   of the same size;
-//! - a search through them before and after that, a page of them, the newest with each of
-//!   5,000 people more, and the envelopes pending for a contact when 10,000 are held, 9,900
-//!   of them stored by that contact already.
+//! - committing a message and its envelope, against a loop that inserts two rows of the same sizes;
+//! - opening a store of 100,000 messages, and migrating one from the first schema;
+//! - building the search index in the background, against a loop that reads as many rows of the
+//!   same size;
+//! - searching before and after indexing, reading a page of history, finding the newest message
+//!   with each of 5,000 more users, and listing a contact's pending envelopes when 10,000 are held
+//!   and the contact has stored 9,900.
 
 use std::error::Error;
 use std::path::Path;
@@ -33,7 +32,7 @@ const MESSAGES: u32 = 100_000;
 const ENVELOPES: u32 = 10_000;
 const PEOPLE: u32 = 5_000;
 const PAGE: usize = 100;
-/// What a row of each kind takes, sealed.
+/// Size of a sealed row of each kind.
 const MESSAGE_BYTES: usize = 400;
 const ENVELOPE_BYTES: usize = 1_600;
 
@@ -54,7 +53,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let store_path = dir.path().join("store.sqlite");
     let plain_path = dir.path().join("plain.sqlite");
 
-    // In turns, so that both meet the disk in the same mood.
+    // Interleave the two, so that both see the same disk conditions.
     let mut store = Store::create(&store_path, key(), entropy())?;
     let plain = tortalk_sqlite::open(&plain_path, &PLAIN)?;
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
@@ -140,7 +139,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// As many messages as the second part needs, in large commits.
+/// Inserts the messages for the later benchmarks in large commits.
 fn fill(store: &mut Store, plain: &Connection, messages: u32) -> Result<(), Box<dyn Error>> {
     store.begin()?;
     plain.execute_batch("BEGIN")?;
@@ -166,7 +165,7 @@ fn search(store: &Store, when: &str) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Makes the database what the first schema had it be.
+/// Downgrades the database to the first schema.
 fn to_schema_1(path: &Path) -> Result<(), Box<dyn Error>> {
     let back = "DROP INDEX evidence_proof; DROP INDEX evidence_long;
         ALTER TABLE evidence DROP COLUMN proof; DROP TABLE proof;
@@ -281,8 +280,8 @@ fn timed(run: impl FnOnce() -> Result<(), Box<dyn Error>>) -> Result<Duration, B
     Ok(start.elapsed())
 }
 
-/// The milliseconds of the first time and of the best of some more: what is asked
-/// again finds its pages in memory, and a busy machine lets one of them through.
+/// Returns the time in milliseconds of the first (cold) run and of the best repeat. Repeats hit the
+/// page cache, and taking the best filters out noise on a busy host.
 fn several(
     mut run: impl FnMut() -> Result<(), Box<dyn Error>>,
 ) -> Result<(f64, f64), Box<dyn Error>> {
@@ -294,7 +293,7 @@ fn several(
     Ok((millis(first), millis(best)))
 }
 
-/// Ours, theirs, and how much longer ours takes.
+/// Prints the timings of the store and of plain SQLite, and their ratio.
 fn report(ours: &mut [Duration], theirs: &mut [Duration]) {
     ours.sort();
     theirs.sort();

@@ -1,4 +1,4 @@
-//! Carrying out the machine's writes.
+//! Applying the state machine's writes.
 
 use tortalk_mesh::{
     Contact, ContactRequest, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage, Purpose,
@@ -21,14 +21,15 @@ use crate::search::Entry;
 use crate::store::{ADOPTED, CARD_OWED, CARDS, KNOWN_UNTIL, LIVES, RELAYS, Store};
 
 impl Store {
-    /// Applies writes, in order, to the open transaction.
+    /// Applies writes in order to the open transaction.
     ///
-    /// A message that is there already stays as it is. A write about a message or
-    /// an envelope that is not there changes nothing.
+    /// Inserting a message that already exists has no effect, and neither has a write about a
+    /// missing message or envelope.
     ///
     /// # Errors
-    /// [`StoreError::NoTransaction`] without [`Store::begin`]; any other error
-    /// means that the transaction can only be rolled back.
+    ///
+    /// [`StoreError::NoTransaction`] without a preceding [`Store::begin`]. After any other error
+    /// the transaction can only be rolled back.
     pub fn apply(&mut self, writes: &[Write]) -> Result<(), StoreError> {
         self.change(|store| writes.iter().try_for_each(|write| store.apply_one(write)))
     }
@@ -113,15 +114,15 @@ impl Store {
         Ok(())
     }
 
-    /// Whoever is behind the number of `of` is behind that of `heir` from now on, and the
-    /// other way round: what other tables say of them by number goes with it.
+    /// Swaps the identities of two `person` rows, so every row that referenced `of` now references
+    /// its successor `heir`, and vice versa.
     fn take_place(&mut self, heir: &IdentityKey, of: &IdentityKey) -> Result<(), StoreError> {
         let (before, after) = (self.db.person(of)?, self.db.person(heir)?);
         if before == after {
             return Ok(());
         }
         if let Some(after) = after {
-            // No two may have one tag, not even for a moment.
+            // Tags must stay unique, even between statements.
             self.db.execute("UPDATE person SET tag = zeroblob(1) WHERE id = ?1", [after])?;
         }
         for (number, identity) in [(before, heir), (after, of)] {
@@ -210,8 +211,8 @@ impl Store {
         self.put_incoming_state(row, unread_from, &state)
     }
 
-    /// Puts down the part of a message that never changes. `shown` is what people
-    /// see of it and what its place goes by; none if they never see it.
+    /// Inserts the immutable part of a message. `shown` holds its visible text and ordering key, or
+    /// is `None` for an invisible message.
     fn put_message(
         &mut self,
         contact: &IdentityKey,
@@ -294,7 +295,7 @@ impl Store {
         self.put_incoming_state(row, still, &state)
     }
 
-    /// Keeps the number of somebody's unread messages, of which one is new or read now.
+    /// Updates a sender's unread count when a message is added or read.
     fn count_unread(&self, before: Option<i64>, now: Option<i64>) -> Result<(), StoreError> {
         let (change, person) = match (before, now) {
             (None, Some(person)) => (1, person),
@@ -341,8 +342,8 @@ impl Store {
         Ok(())
     }
 
-    /// Inserts an envelope, or replaces what is known about one: it keeps its
-    /// place in the order, and who has stored it.
+    /// Inserts or updates an envelope. An update keeps its position in the order and the record of
+    /// who has stored it.
     fn put_envelope(&mut self, held: &HeldEnvelope) -> Result<(), StoreError> {
         let person = self.db.number_person(&held.contact, &mut *self.entropy)?;
         let envelope_id = held.envelope.id();
@@ -351,7 +352,7 @@ impl Store {
             None => self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM envelope")?,
         };
         let forget_at = match held.purpose {
-            // The machine seals the message again, and drops this one then.
+            // The state machine drops it when it reseals the message.
             Purpose::Message(_) => None,
             Purpose::Receipt | Purpose::Carried => {
                 Some(column_of_time(held.envelope.header().expires_at))
@@ -496,7 +497,7 @@ impl Store {
     }
 
     fn expire(&mut self, before: UnixMillis) -> Result<(), StoreError> {
-        // Beside other work: there may be many.
+        // There may be many, so delete them as background work.
         let now = before.saturating_add(EXPIRY_TOLERANCE);
         self.old_proofs = Some(now.saturating_sub(PROOF_KEPT));
         let before = column_of_time(before);
@@ -507,7 +508,7 @@ impl Store {
         Ok(())
     }
 
-    /// Keeps an envelope that cannot be opened; one that is there stays as it is.
+    /// Stores an envelope that cannot be opened, unless it is already stored.
     fn put_unopened(&mut self, envelope: &Envelope, until: UnixMillis) -> Result<(), StoreError> {
         let envelope_id = envelope.id();
         let known = "SELECT 1 FROM unopened WHERE envelope_id = ?1";
@@ -531,13 +532,12 @@ impl Store {
     }
 }
 
-/// A time in clear. Those after the year 292,000,000 are one.
+/// Converts a time for a plaintext column, saturating after the year 292,000,000.
 pub(crate) fn column_of_time(time: UnixMillis) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }
 
-/// What people see of a message's body and what a search goes through; none if
-/// they never see it.
+/// Returns a body's visible and searchable text, or `None` if the body is never shown.
 pub(crate) fn shown_text(body: &Body) -> Option<&str> {
     match body {
         Body::Text(text) | Body::ContactRequest { text, .. } => Some(text),
@@ -550,7 +550,7 @@ pub(crate) fn shown_text(body: &Body) -> Option<&str> {
     }
 }
 
-/// Whether people see a message of this kind in a conversation.
+/// Returns true if messages of this type are shown in a conversation.
 pub(crate) const fn is_shown(body_type: BodyType) -> bool {
     match body_type {
         BodyType::TEXT | BodyType::CONTACT_REQUEST => true,
@@ -558,7 +558,7 @@ pub(crate) const fn is_shown(body_type: BodyType) -> bool {
     }
 }
 
-/// A place in a chain; the first is 1.
+/// Converts a chain counter for its column. Counters start at 1; 0 becomes `None`.
 fn number_of(counter: u64) -> Option<i64> {
     (counter > 0).then(|| i64::try_from(counter).unwrap_or(i64::MAX))
 }

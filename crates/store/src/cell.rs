@@ -1,4 +1,4 @@
-//! Sealed columns: which purpose they are sealed for and what they are bound to.
+//! Sealed columns: their domain separation and associated data.
 
 use tortalk_model::bytes::Writer;
 use tortalk_model::entropy::{self, Entropy};
@@ -25,7 +25,7 @@ pub(crate) enum Table {
 }
 
 impl Table {
-    /// The purpose that keeps this table's seals apart from all others.
+    /// Returns the domain separation string for this table's sealed values.
     const fn purpose(self) -> &'static str {
         match self {
             Self::Meta => "store/meta",
@@ -43,7 +43,7 @@ impl Table {
         }
     }
 
-    /// The word for it in messages.
+    /// Returns the table's name in error messages.
     const fn name(self) -> &'static str {
         match self {
             Self::Meta => "meta",
@@ -61,17 +61,16 @@ impl Table {
         }
     }
 
-    /// What is said when a row of this table cannot be right.
+    /// Returns the error for a damaged row of this table.
     pub(crate) const fn damaged(self, row: i64) -> StoreError {
         StoreError::Damaged { table: self.name(), row }
     }
 }
 
-/// The place of a sealed value: its table, its row, and the row's other columns.
+/// The associated data that binds a sealed value to its table, its row and the row's other columns.
 ///
-/// Associated data: the row's number as u64, then the columns in the order of
-/// the table: numbers as u64, bytes of fixed length as they are, and what may be
-/// missing with a byte 0 or 1 in front.
+/// The encoding is the row number as u64, then the columns in table order: numbers as u64,
+/// fixed-length bytes as they are, and nullable columns with a presence byte of 0 or 1 in front.
 pub(crate) struct Place {
     table: Table,
     row: i64,
@@ -98,7 +97,7 @@ impl Place {
         Self { context: self.context.raw(column), ..self }
     }
 
-    /// Seals what goes into this place.
+    /// Seals a value for this column.
     pub(crate) fn seal(
         &self,
         key: &ProfileKey,
@@ -109,10 +108,11 @@ impl Place {
         key.seal(self.table.purpose(), self.context.as_slice(), plaintext, nonce)
     }
 
-    /// Opens and reads what lies in this place.
+    /// Opens and parses the value of this column.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] when it does not open or is not the layout.
+    ///
+    /// [`StoreError::Damaged`] if it fails to decrypt or parse.
     pub(crate) fn open<T>(
         &self,
         key: &ProfileKey,

@@ -1,4 +1,4 @@
-//! Statements on the connection, and who is behind a person's number.
+//! SQL helpers, and the mapping between identities and `person` rows.
 
 use core::ops::ControlFlow;
 use std::cell::RefCell;
@@ -15,22 +15,22 @@ use crate::error::{StoreError, sql};
 use crate::rows;
 use crate::vault::ProfileKey;
 
-/// The connection with the key to its sealed columns.
+/// The connection and the key for its sealed columns.
 pub(crate) struct Db {
     pub(crate) connection: Connection,
     pub(crate) key: ProfileKey,
     people: RefCell<People>,
-    /// The proof that was stored or read last: those beside it mostly share it.
+    /// Cache of the last proof stored or read. Neighbouring evidence usually shares it.
     pub(crate) last_proof: RefCell<Option<SharedProof>>,
 }
 
-/// What several pieces of evidence have in common.
+/// A proof shared by several pieces of evidence.
 pub(crate) struct SharedProof {
     pub(crate) id: i64,
     pub(crate) bytes: Arc<[u8]>,
 }
 
-/// Numbers of people that were looked up before. A rollback empties it.
+/// Cache of `person` row ids, cleared on rollback.
 #[derive(Default)]
 struct People {
     numbers: BTreeMap<IdentityKey, i64>,
@@ -42,7 +42,7 @@ impl Db {
         Self { connection, key, people: RefCell::default(), last_proof: RefCell::default() }
     }
 
-    /// Runs a statement; how many rows it changed.
+    /// Runs a statement and returns the number of changed rows.
     pub(crate) fn execute(
         &self,
         statement: &'static str,
@@ -54,7 +54,7 @@ impl Db {
             .map_err(|error| StoreFault::on(&self.connection, &error).into())
     }
 
-    /// The first row of a query.
+    /// Returns the first row of a query.
     pub(crate) fn row<T>(
         &self,
         query: &'static str,
@@ -67,7 +67,7 @@ impl Db {
             .map_err(|error| StoreFault::on(&self.connection, &error).into())
     }
 
-    /// All rows of a query.
+    /// Returns all rows of a query.
     pub(crate) fn rows<T>(
         &self,
         query: &'static str,
@@ -80,7 +80,7 @@ impl Db {
             .map_err(|error| StoreFault::on(&self.connection, &error).into())
     }
 
-    /// Goes through the rows of a query until `visit` has had enough.
+    /// Calls `visit` for each row of a query until it breaks.
     pub(crate) fn each(
         &self,
         query: &'static str,
@@ -97,26 +97,26 @@ impl Db {
         Ok(())
     }
 
-    /// Several queries that belong together. Each alone would look anew whether the file has
-    /// changed.
+    /// Runs several queries in one read transaction. Otherwise each would recheck whether the file
+    /// has changed.
     pub(crate) fn at_once<T>(
         &self,
         read: impl FnOnce() -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
-        // In a transaction that has been looked at already.
+        // An open transaction has already done that check.
         let looked =
             self.connection.is_autocommit().then(|| self.connection.unchecked_transaction());
         let _until_read = looked.transpose().map_err(sql)?;
         read()
     }
 
-    /// The number for the next row, by a query for it.
+    /// Runs a query that returns the next row id.
     pub(crate) fn next_id(&self, query: &'static str) -> Result<i64, StoreError> {
         let id = self.row(query, [], |row| row.get(0))?;
         Ok(id.expect("an aggregate has a row"))
     }
 
-    /// The number of a person who was named before.
+    /// Returns the `person` row id of an identity, if it has one.
     pub(crate) fn person(&self, identity: &IdentityKey) -> Result<Option<i64>, StoreError> {
         if let Some(number) = self.people.borrow().numbers.get(identity) {
             return Ok(Some(*number));
@@ -129,7 +129,7 @@ impl Db {
         Ok(number)
     }
 
-    /// The number of a person, who gets one if they have none.
+    /// Returns the `person` row id of an identity, inserting a row if needed.
     pub(crate) fn number_person(
         &self,
         identity: &IdentityKey,
@@ -150,7 +150,8 @@ impl Db {
         Ok(number)
     }
 
-    /// Puts somebody else behind a number. [`Self::forget_numbers`] has to follow.
+    /// Assigns a different identity to a `person` row. The caller must then call
+    /// [`Self::forget_numbers`].
     pub(crate) fn rename_person(
         &self,
         number: i64,
@@ -165,7 +166,7 @@ impl Db {
         Ok(())
     }
 
-    /// Whose number this is.
+    /// Returns the identity of a `person` row.
     pub(crate) fn identity(&self, number: i64) -> Result<IdentityKey, StoreError> {
         if let Some(identity) = self.people.borrow().identities.get(&number) {
             return Ok(*identity);
@@ -181,8 +182,7 @@ impl Db {
         Ok(identity)
     }
 
-    /// Forgets what it has looked up: what got its number in a transaction that is gone
-    /// has none.
+    /// Clears the caches. Ids assigned in a rolled-back transaction are invalid.
     pub(crate) fn forget_numbers(&self) {
         self.people.replace(People::default());
         self.last_proof.replace(None);

@@ -1,17 +1,17 @@
-//! What can go wrong with the store.
+//! Store errors.
 
 use std::path::PathBuf;
 
 use tortalk_sqlite::{OpenError, StoreFault};
 
-/// Why the store did not do what it was asked to. Each prints as one line.
+/// Error from the store. Each prints as one line.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StoreError {
     /// The file could not be opened as a profile's database.
     #[error("{}", opening(.0))]
     Open(#[from] OpenError),
-    /// No database at this path, or one that nothing was ever written to.
+    /// There is no database at this path, or it was never written to.
     #[error(
         "{}: the database of contacts and messages is missing: restore the file or a backup, or \
          continue without it with `tortalk repair`",
@@ -21,7 +21,7 @@ pub enum StoreError {
         /// The file.
         path: PathBuf,
     },
-    /// [`crate::Store::create`] on a database that is in use already.
+    /// [`crate::Store::create`] was called on an existing database.
     #[error("{}: the database already exists", path.display())]
     AlreadyThere {
         /// The file.
@@ -37,37 +37,37 @@ pub enum StoreError {
         /// The file.
         path: PathBuf,
     },
-    /// A row does not open, or says what cannot be: it was changed or moved.
+    /// A row fails to decrypt or is invalid, so it was modified or moved.
     #[error("the database is damaged ({table} {row}): {MEND}")]
     Damaged {
         /// The table.
         table: &'static str,
-        /// The row's number; 0 where rows have none.
+        /// The row id; 0 for tables without one.
         row: i64,
     },
-    /// The disk or the file is at fault.
+    /// A disk or file error.
     #[error("{}", fault(.0))]
     Fault(#[from] StoreFault),
-    /// A message body that cannot be written down: a mistake in torTalk.
+    /// A message body cannot be encoded, which is a bug in torTalk.
     #[error("a message of {0} bytes cannot be stored: please report this")]
     Unstorable(usize),
     /// A write, commit or rollback without [`crate::Store::begin`].
     #[error("no transaction is open: please report this")]
     NoTransaction,
-    /// [`crate::Store::begin`] twice.
+    /// [`crate::Store::begin`] was called twice.
     #[error("a transaction is already open: please report this")]
     InTransaction,
-    /// A commit after a write that failed: nothing of it was kept.
+    /// A commit after a failed write. The whole transaction was discarded.
     #[error("an earlier write failed, so nothing was saved")]
     Incomplete,
 }
 
-/// What helps against damage.
+/// Advice appended to errors about damage.
 const MEND: &str = "recover what is readable with `tortalk repair`, or restore a backup";
 
 impl StoreError {
-    /// Whether [`crate::salvage`] can help: something is wrong with the file and not with
-    /// the disk, and no newer program has written it.
+    /// Returns true if [`crate::salvage`] can help: the problem is in the file, not the disk, and
+    /// the file was not written by a newer version.
     pub const fn is_damage(&self) -> bool {
         match self {
             Self::NotThere { .. } | Self::WrongKey { .. } | Self::Damaged { .. } => true,
@@ -95,7 +95,7 @@ fn fault(fault: &StoreFault) -> String {
     }
 }
 
-/// An error of a statement; not a `From`, so that no caller sees rusqlite.
+/// Converts a statement's error. Not a `From` impl, so that rusqlite stays out of the public API.
 pub(crate) fn sql(error: rusqlite::Error) -> StoreError {
     StoreError::Fault(StoreFault::of(&error))
 }

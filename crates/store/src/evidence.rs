@@ -1,8 +1,8 @@
-//! Evidence, and the proofs that pieces of it have in common.
+//! Delivery evidence and deduplicated proofs.
 //!
-//! A receipt names up to 1,024 messages, and so does a relay's word; each of them is
-//! evidence for every one of these messages. Such a proof is stored once, in the table
-//! `proof`, and the evidence points at it. A short one, as most are, lies with the evidence.
+//! A receipt or storage receipt covers up to 1,024 messages and is evidence for each. Such a proof
+//! is stored once in the `proof` table and referenced by the evidence. Short proofs, which are the
+//! majority, are stored inline.
 
 use std::sync::Arc;
 
@@ -16,20 +16,20 @@ use crate::messages::Direction;
 use crate::rows;
 use crate::store::{BARE, Store, meta, meta_place};
 
-/// Proofs up to this length lie with their evidence: a row of their own would take as much.
-/// Longer ones that do are looked for in sealed columns of more than 640 bytes.
+/// Maximum size of an inline proof; a separate row would take as much space. Longer inline proofs
+/// are found by looking for sealed columns of more than 640 bytes.
 const WITH_EVIDENCE_MAX: usize = 512;
-/// So many pieces of evidence of earlier versions are moved at a time.
+/// Number of evidence rows processed per batch of background work.
 const MOVED: i64 = 8;
 pub(crate) const LONG: &str = "SELECT id, message, tag, sealed FROM evidence
     WHERE proof IS NULL AND length(sealed) > 640 LIMIT ?1";
 
-/// Whether evidence is read with its proofs.
+/// Selects whether evidence is read with its proofs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Proofs {
-    /// As it was stored.
+    /// With the complete proofs.
     Whole,
-    /// Without: who shows a message says on what its state rests, and need not prove it.
+    /// Without proofs, which are not needed to display a message's state.
     LeftOut,
 }
 
@@ -87,8 +87,8 @@ impl Store {
         Ok(())
     }
 
-    /// Takes the proofs off some of the oldest evidence, as far as that came before `before`;
-    /// whether there may be more. In a transaction of its own.
+    /// Removes the proofs from one batch of the oldest evidence received before `before`, in its
+    /// own transaction. Returns true if there may be more.
     // req: DLV-35
     pub(crate) fn forget_old_proofs(&mut self, before: UnixMillis) -> Result<bool, StoreError> {
         let mut last = match meta(&self.db, BARE)? {
@@ -132,8 +132,8 @@ impl Store {
         Ok(true)
     }
 
-    /// Moves some proofs of an earlier version to where they lie once; whether there may be
-    /// more. In a transaction of its own.
+    /// Moves one batch of long inline proofs, written by an earlier version, to the `proof` table,
+    /// in its own transaction. Returns true if there may be more.
     pub(crate) fn share_long_proofs(&mut self) -> Result<bool, StoreError> {
         let found = self.db.rows(LONG, [MOVED], |row| {
             Ok((row.get(0)?, row.get(1)?, row.get::<_, [u8; 16]>(2)?, row.get::<_, Vec<u8>>(3)?))
@@ -155,13 +155,13 @@ impl Store {
             }
             Ok(())
         });
-        // After a failed change this one takes back all of it.
+        // After a failed change, this rolls everything back.
         let committed = self.commit();
         moved.and(committed)?;
         Ok(true)
     }
 
-    /// What lies in the columns `proof` and `sealed` of a piece of evidence.
+    /// Returns the values of the `proof` and `sealed` columns for a piece of evidence.
     fn seal_evidence(
         &mut self,
         id: i64,
@@ -182,7 +182,7 @@ impl Store {
         Ok((proof, sealed))
     }
 
-    /// Stores a proof, if it is not there; its row.
+    /// Stores a proof unless it exists, and returns its row id.
     fn put_proof(&mut self, bytes: &[u8]) -> Result<i64, StoreError> {
         if let Some(last) = &*self.db.last_proof.borrow()
             && *last.bytes == *bytes
@@ -210,7 +210,7 @@ impl Store {
 }
 
 impl Db {
-    /// All evidence for a message from us, oldest first.
+    /// Returns all evidence for an outgoing message, oldest first.
     pub(crate) fn evidence_for(
         &self,
         message: i64,
@@ -262,7 +262,8 @@ impl Db {
     }
 }
 
-/// `proof` counts only where there is one: rows that never had the column stay as they were.
+/// Builds an evidence row's associated data. `proof` is included only if set, so rows that predate
+/// the column remain valid.
 pub(crate) fn evidence_place(id: i64, message: i64, tag: &[u8; 16], proof: Option<i64>) -> Place {
     let place = Place::new(Table::Evidence, id).number(message).bytes(tag);
     match proof {
@@ -288,11 +289,11 @@ fn proof_of(evidence: &mut Evidence) -> Option<&mut Arc<[u8]>> {
     }
 }
 
-/// A long proof as what this message alone has, and what others have too.
+/// Splits a long proof into its per-message part and its shared part.
 fn in_two(evidence: &Evidence) -> Option<(&[u8], &[u8])> {
     let (proof, own) = match evidence {
         Evidence::Receipt { proof, .. } => (proof, 0),
-        // It begins with the envelope that held this message; the relay's word follows.
+        // The message's envelope id comes first, followed by the relay's receipt.
         Evidence::AtRelay { proof, .. } => (proof, EnvelopeId::LEN),
         Evidence::Handed { .. } | Evidence::Cancelled { .. } | Evidence::GaveUp { .. } => {
             return None;

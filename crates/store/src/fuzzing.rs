@@ -1,4 +1,4 @@
-//! A door to the layouts of rows for the fuzzer, in no other build.
+//! Entry point to the row layouts, for fuzzing builds only.
 
 use tortalk_mesh::{IncomingMessage, OutgoingMessage};
 use tortalk_model::{Envelope, IdentityKey, MessageId, PurgeKey};
@@ -6,11 +6,11 @@ use zeroize::Zeroizing;
 
 use crate::rows;
 
-/// Layouts that [`row_again`] knows.
+/// Number of layouts that [`row_again`] supports.
 pub const ROWS: u8 = 15;
 
-/// Reads what was sealed in a row of the given kind and writes it again; `None`
-/// for what is no row of that kind.
+/// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
+/// parse.
 pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
     let who = IdentityKey::from_bytes([7; 32]);
     Some(match kind {
@@ -34,7 +34,8 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         8 => rows::incoming_state(&rows::read_incoming_state(bytes).ok()?),
         9 => rows::evidence(&rows::read_evidence(bytes).ok()?),
         10 => {
-            // The row's place names the envelope; here it is taken from the row.
+            // The envelope id normally comes from the row's columns. Here it is derived from the
+            // plaintext.
             let envelope = envelope_at_end(bytes)?;
             let held = rows::read_envelope(who, &envelope.id(), bytes).ok()?;
             assert_eq!(held.envelope, envelope, "the envelope is the row's last field");
@@ -54,7 +55,7 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
     })
 }
 
-/// The envelope that ends the bytes, whose length stands before it.
+/// Parses the length-prefixed envelope at the end of `bytes`.
 fn envelope_at_end(bytes: &[u8]) -> Option<Envelope> {
     let starts = |at: &usize| {
         let length = bytes.get(at - 4..*at).and_then(|length| length.try_into().ok());

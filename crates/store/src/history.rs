@@ -1,4 +1,4 @@
-//! What a person asks: what was said, where a word was said, what is unread.
+//! User queries: history, search and unread counts.
 
 use core::cmp::Reverse;
 use core::ops::ControlFlow;
@@ -24,7 +24,7 @@ pub(crate) const PAGE_AFTER: &str =
 pub(crate) const PAGE_WITH_AFTER: &str = message_columns!(
     "WHERE person = ?1 AND shown = 1 AND id < ?2 AND id > ?4 ORDER BY id LIMIT ?3"
 );
-/// By place alone: `+` keeps the rows from being what the index is chosen by.
+/// Pages by `place` only. The `+` stops SQLite from choosing an index by row id.
 pub(crate) const ABOVE: &str = message_columns!(
     "WHERE person = ?1 AND shown = 1 AND place < ?2 AND place > ?3 AND +id < ?4 AND +id > ?5
      ORDER BY place DESC LIMIT ?6"
@@ -39,7 +39,7 @@ pub(crate) const UNDER: &str = "SELECT id FROM message
     WHERE person = ?1 AND shown = 1 AND +id < ?2
         AND place < (SELECT place FROM message WHERE id = ?2)
     ORDER BY place DESC LIMIT 1";
-/// One look into the index for each person, however much was said with them.
+/// Takes one index lookup per user, regardless of the conversation's length.
 pub(crate) const NEWEST: &str = message_columns!(
     "WHERE id IN (
         SELECT (SELECT max(said.id) FROM message AS said
@@ -47,23 +47,23 @@ pub(crate) const NEWEST: &str = message_columns!(
         FROM person AS known
     )"
 );
-/// Hits of a search in one conversation that are put into order by themselves. Where there
-/// are more, going through the conversation soon finds enough.
+/// Maximum search hits in one conversation that are sorted in memory. With more, scanning the
+/// conversation finds enough hits quickly.
 const HITS_SORTED_MAX: usize = 1_024;
 
-/// Which part of the history.
+/// A range of the history.
 ///
-/// A conversation reads in its own order; what is asked of everybody, and what is asked
-/// for with [`Rows::after`], in the order in which it was stored, by row. A row that does
-/// not stand in the conversation bounds what was stored before or after it.
+/// A single conversation is returned in conversation order. Queries across all conversations, and
+/// those with [`Rows::after`], are returned in storage (row) order. A bound that is not part of the
+/// conversation is compared by storage order.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Rows {
-    /// Only what stands above this one.
+    /// Only messages displayed above this row.
     pub before: Option<u64>,
-    /// Only what stands below this one. A page begins there then, with the oldest.
+    /// Only messages displayed below this row. The page then starts there, with the oldest.
     pub below: Option<u64>,
-    /// Only what was stored after this one, wherever it stands. A page begins there then,
-    /// with what was stored first.
+    /// Only messages stored after this row, wherever they are displayed. The page then starts
+    /// there, with the earliest stored.
     pub after: Option<u64>,
 }
 
@@ -71,27 +71,27 @@ impl Rows {
     /// The whole history.
     pub const ALL: Self = Self { before: None, below: None, after: None };
 
-    /// What stands above a row.
+    /// Returns the range above a row.
     pub const fn before(row: u64) -> Self {
         Self { before: Some(row), ..Self::ALL }
     }
 
-    /// What stands below a row.
+    /// Returns the range below a row.
     pub const fn below(row: u64) -> Self {
         Self { below: Some(row), ..Self::ALL }
     }
 
-    /// What was stored after a row.
+    /// Returns the range stored after a row.
     pub const fn after(row: u64) -> Self {
         Self { after: Some(row), ..Self::ALL }
     }
 
-    /// Whether a page begins at its oldest message.
+    /// Returns true if a page starts at its oldest message.
     pub const fn is_forward(&self) -> bool {
         self.below.is_some() || self.after.is_some()
     }
 
-    /// For the order in which messages were stored: between which rows.
+    /// Returns the upper and lower row bounds for storage order.
     fn columns(&self) -> (i64, i64) {
         let after = self.after.or(self.below);
         (self.before.map_or(i64::MAX, row_of_number), after.map_or(0, row_of_number))
@@ -106,41 +106,41 @@ impl From<Option<u64>> for Rows {
     }
 }
 
-/// A message as a person sees it.
+/// A message as displayed to the user.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HistoryEntry {
-    /// Its number: messages that were stored later have higher ones.
+    /// The row id, which increases in storage order.
     pub row: u64,
-    /// Which way it goes.
+    /// Incoming or outgoing.
     pub direction: Direction,
-    /// With whom; not necessarily a contact.
+    /// The other party, who need not be a contact.
     pub contact: IdentityKey,
-    /// Its name.
+    /// The message id.
     pub message_id: MessageId,
-    /// What it says. Bodies that people see are text, contact requests, and
-    /// those that only a newer version can show. Of what we wrote that is not
-    /// text, the words alone are here: a request of ours is without its card.
+    /// The content. Visible bodies are texts, contact requests and types that only a newer version
+    /// can show. Outgoing non-text bodies have only their text, so our own request lacks its card.
     pub body: Body,
-    /// When it was written, by the writer's clock.
+    /// When it was written, by the sender's clock.
     pub sent_at: UnixMillis,
-    /// Whether people have to see both times: it was long on its way, or a clock is wrong.
+    /// True if both times must be shown, because delivery was slow or a clock is wrong.
     pub late: bool,
     /// When it was stored here, by our clock.
     pub at: UnixMillis,
-    /// How far a message from us came, as its evidence allows; none for others.
+    /// The delivery state of an outgoing message; `None` for an incoming one.
     pub state: Option<DeliveryState>,
-    /// What the state rests on, oldest first, without proofs; empty for a message to us.
+    /// The evidence for the state, oldest first and without proofs. Empty for an incoming message.
     pub evidence: Vec<Evidence>,
-    /// Whether the user has seen it; always for a message from us.
+    /// True if the user has read it. Always true for an outgoing message.
     pub read: bool,
 }
 
 impl Store {
-    /// At most `limit` messages of `rows`, newest first: with `contact` or with
-    /// everybody. `rows` is a [`Rows`], or an `Option` of the row before which the page ends.
+    /// Returns up to `limit` messages in `rows`, newest first, with `contact` or with everyone.
+    /// `rows` is a [`Rows`], or an `Option` of the row before which the page ends.
     ///
     /// # Errors
-    /// When the database cannot be read or a row is damaged.
+    ///
+    /// If the database cannot be read or a row is damaged.
     pub fn history(
         &self,
         contact: Option<&IdentityKey>,
@@ -159,8 +159,7 @@ impl Store {
         })
     }
 
-    /// Goes through at most `limit` messages in the order of a page, until `visit` has had
-    /// enough.
+    /// Calls `visit` for up to `limit` messages in page order, until it breaks.
     fn each_row(
         &self,
         whose: Whose,
@@ -187,7 +186,7 @@ impl Store {
         }
     }
 
-    /// What was found in the order of a page, newest first.
+    /// Converts rows in page order to entries, newest first.
     fn entries(
         &self,
         mut found: Vec<MessageRow>,
@@ -199,21 +198,24 @@ impl Store {
         found.iter().map(|row| self.entry(row)).collect()
     }
 
-    /// The message with each person that was stored last, the latest first.
+    /// Returns the last stored message of each conversation, most recent first.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn newest(&self) -> Result<Vec<HistoryEntry>, StoreError> {
         let mut found = self.db.rows(NEWEST, [], MessageRow::of)?;
         found.sort_unstable_by_key(|row| Reverse(row.row));
         found.iter().map(|row| self.entry(row)).collect()
     }
 
-    /// The message that this one stands right under, among those of its conversation that
-    /// were stored before it. Whoever puts each message under its own has the order.
+    /// Returns the row of the message directly above `entry`, among those of its conversation that
+    /// were stored before it. Inserting each message below this predecessor reproduces the
+    /// conversation order.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn stands_under(&self, entry: &HistoryEntry) -> Result<Option<u64>, StoreError> {
         let Some(person) = self.db.person(&entry.contact)? else { return Ok(None) };
         let row = row_of_number(entry.row);
@@ -221,14 +223,15 @@ impl Store {
         Ok(found.map(i64::cast_unsigned))
     }
 
-    /// At most `limit` messages with all of `words`, newest first; otherwise as
+    /// Returns up to `limit` messages that contain all `words`, newest first. Otherwise like
     /// [`Store::history`].
     ///
-    /// Case does not matter, and the start of a word is enough. Words without a
-    /// letter or digit are passed over; where no other is left, nothing is found.
+    /// Matching is case-insensitive and by word prefix. Words without a letter or digit are
+    /// ignored, and a query with no other words matches nothing.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn search(
         &self,
         words: &str,
@@ -264,7 +267,7 @@ impl Store {
         }
     }
 
-    /// Opens one message after the other, as long as not all are in memory.
+    /// Searches by decrypting each message in turn. Used while the in-memory index is incomplete.
     fn search_on_disk(
         &self,
         words: &Words,
@@ -283,7 +286,7 @@ impl Store {
         self.entries(found, rows)
     }
 
-    /// Messages with all of `words` in the order of one conversation, newest first.
+    /// Searches one conversation and returns the hits in conversation order, newest first.
     fn search_with(
         &self,
         words: &Words,
@@ -319,7 +322,7 @@ impl Store {
         }
     }
 
-    /// Which part of a conversation is asked for.
+    /// Resolves a range to position and row bounds within a conversation.
     fn between(&self, person: i64, asked: Rows) -> Result<Between, StoreError> {
         let place = |row: i64| self.db.row(PLACE_OF, (row, person), |found| found.get::<_, i64>(0));
         let mut between = Between { places: (i64::MIN, i64::MAX), rows: (i64::MIN, i64::MAX) };
@@ -338,10 +341,11 @@ impl Store {
         Ok(between)
     }
 
-    /// One message, ours before theirs.
+    /// Returns a message by id, preferring an outgoing one.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn message(&self, id: &MessageId) -> Result<Option<HistoryEntry>, StoreError> {
         let found = match self.db.message(id, Direction::Outgoing)? {
             Some(row) => Some(row),
@@ -350,19 +354,21 @@ impl Store {
         found.map(|row| self.entry(&row)).transpose()
     }
 
-    /// The row of a message to us.
+    /// Returns the row id of an incoming message.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn row_of(&self, id: &MessageId) -> Result<Option<u64>, StoreError> {
         let found = self.db.message_row(id, Direction::Incoming)?;
         Ok(found.map(|(row, _)| row.cast_unsigned()))
     }
 
-    /// Whether people see this message of ours in a conversation.
+    /// Returns true if this outgoing message is shown in a conversation.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn is_shown(&self, id: &MessageId) -> Result<bool, StoreError> {
         let shown: Option<i64> = self.db.row(
             "SELECT shown FROM message WHERE message_id = ?1 AND direction = 1",
@@ -372,11 +378,11 @@ impl Store {
         Ok(shown == Some(1))
     }
 
-    /// How many messages the user has not seen, by who wrote them; those with
-    /// none are left out.
+    /// Returns the number of unread messages per sender, omitting senders with none.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn unread(&self) -> Result<Vec<(IdentityKey, u64)>, StoreError> {
         let query = "SELECT person, count FROM unread WHERE count > 0";
         let counts = self.db.rows(query, [], |row| Ok((row.get(0)?, row.get::<_, i64>(1)?)))?;
@@ -386,10 +392,11 @@ impl Store {
             .collect()
     }
 
-    /// How many messages of one person the user has not seen.
+    /// Returns the number of unread messages from one sender.
     ///
     /// # Errors
-    /// As [`Store::history`].
+    ///
+    /// See [`Store::history`].
     pub fn unread_from(&self, contact: &IdentityKey) -> Result<u64, StoreError> {
         let Some(person) = self.db.person(contact)? else { return Ok(0) };
         let query = "SELECT count FROM unread WHERE person = ?1";
@@ -440,11 +447,11 @@ impl Store {
     }
 }
 
-/// Whose messages are asked for.
+/// The conversations that a query covers.
 #[derive(Debug, Clone, Copy)]
 enum Whose {
     All,
-    /// Those of this person's conversation.
+    /// The conversation with this `person` row.
     Of(i64),
 }
 
@@ -457,8 +464,8 @@ impl Whose {
     }
 }
 
-/// A part of a conversation, without its ends. A row that does not stand in it bounds what
-/// was stored before or after that.
+/// Exclusive bounds within a conversation. A bound that is not part of the conversation is compared
+/// by row id.
 struct Between {
     places: (i64, i64),
     rows: (i64, i64),
@@ -471,14 +478,14 @@ impl Between {
     }
 }
 
-/// Whether people have to see when a message was written and when it came, too (DLV-29):
-/// it was long on its way, or a clock is wrong.
+/// Returns true if both the sent and the received time must be shown (DLV-29), because delivery was
+/// slow or a clock is wrong.
 pub fn is_late(message: &IncomingMessage) -> bool {
     let apart = message.sent_at.0.abs_diff(message.received_at.0);
     Duration::from_millis(apart) > MESSAGE_LATE_AFTER
 }
 
-/// What people see of what we wrote.
+/// Returns the displayed body of an outgoing message.
 fn shown_body(body_type: BodyType, text: String) -> Body {
     match body_type {
         BodyType::CONTACT_REQUEST => Body::ContactRequest { card: Vec::new(), text },
@@ -486,7 +493,7 @@ fn shown_body(body_type: BodyType, text: String) -> Body {
     }
 }
 
-/// The row with a number. Those that no store has are one.
+/// Converts a row number to a row id, saturating at the maximum.
 fn row_of_number(number: u64) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }

@@ -1,30 +1,28 @@
-//! The profile's database: reads for the mesh machine, applies its writes.
+//! The profile's database, which serves the mesh state machine's reads and applies its writes.
 //!
-//! [`Store`] is one SQLite file. It answers what the machine asks
-//! ([`tortalk_mesh::Read`]), carries out what the machine wants
-//! ([`Store::apply`]), and answers what a person asks ([`Store::history`],
-//! [`Store::search`], [`Store::unread`]).
+//! [`Store`] is a single SQLite file. It implements the state machine's queries
+//! ([`tortalk_mesh::Read`]), applies its writes ([`Store::apply`]) and answers user queries
+//! ([`Store::history`], [`Store::search`], [`Store::unread`]).
 //!
-//! Whoever has the file without the profile's key learns how many people,
-//! messages and envelopes there are, which belong to the same person or mailbox,
-//! which are carried for others and may be copied, which lie at a relay, which messages
-//! one receipt was for, their sizes, in which order messages stand, when tries are due and
-//! what expires when.
-//! Names, identities, texts, cards and envelopes are sealed, each bound to its row.
-//! Message and envelope ids are in clear. `docs/history-at-rest.md` lists every column.
+//! Without the profile's key, the file reveals: the number of users, messages and envelopes; which
+//! belong to the same user or mailbox; which are carried for others and may be copied; which are
+//! stored at a relay; which messages one receipt covered; their sizes; the order of messages; retry
+//! times; and expiry times. Names, identities, texts, cards and envelopes are sealed, each bound to
+//! its row. Message and envelope ids are in the clear. `docs/history-at-rest.md` lists every
+//! column.
 //!
-//! - [`vault`]: the profile's key; the folder's other files are sealed with it too
-//! - `schema`, `cell`, `rows`: the tables, what binds a sealed value to its row,
-//!   and what is inside
-//! - `apply`, `reads`: the two sides towards the machine
-//! - `evidence`: what is known about the way of messages, each proof once
-//! - `history`, `search`: the side towards the person
-//! - `order`, `places`: where a message stands in its conversation
-//! - `rekey`: a copy of the database under another key
-//! - `repair`: a new database of what can be read of a damaged one
+//! - [`vault`]: the profile's key, which also seals the other files in the profile
+//! - `schema`, `cell`, `rows`: the tables, the binding of sealed values to their rows, and the
+//!   plaintext layouts
+//! - `apply`, `reads`: writes and reads for the state machine
+//! - `evidence`: delivery evidence, with deduplicated proofs
+//! - `history`, `search`: user queries
+//! - `order`, `places`: the position of a message in its conversation
+//! - `rekey`: copying the database under a new key
+//! - `repair`: salvaging a damaged database into a new one
 //!
-//! This crate never reads a clock, never draws randomness of its own, never says
-//! anything before a commit, and keeps no key on disk.
+//! This crate never reads a clock, generates its own randomness, reports anything before a commit
+//! or keeps a key on disk.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

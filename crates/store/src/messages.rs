@@ -1,4 +1,4 @@
-//! Rows about messages and envelopes: finding and opening them.
+//! Lookup and decryption of message and envelope rows.
 
 use tortalk_mesh::{HeldEnvelope, IncomingMessage, OutgoingMessage};
 use tortalk_model::{EnvelopeId, MailboxKey, MessageId, PurgeHash};
@@ -11,16 +11,16 @@ use crate::error::StoreError;
 use crate::evidence::Proofs;
 use crate::rows::{self, IncomingState, OutgoingState};
 
-/// Which way a message goes.
+/// The direction of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Direction {
-    /// To us.
+    /// Received.
     Incoming = 0,
-    /// From us.
+    /// Sent.
     Outgoing = 1,
 }
 
-/// A row of `message` as it lies there.
+/// A raw row of `message`.
 pub(crate) struct MessageRow {
     pub(crate) row: i64,
     pub(crate) person: i64,
@@ -32,7 +32,7 @@ pub(crate) struct MessageRow {
     pub(crate) place: Option<i64>,
 }
 
-/// The columns of [`MessageRow`], for queries.
+/// Builds a query that selects the columns of [`MessageRow`].
 macro_rules! message_columns {
     ($rest:literal) => {
         concat!(
@@ -62,7 +62,7 @@ impl MessageRow {
         })
     }
 
-    /// Opens the part that never changes.
+    /// Opens the immutable part of the message.
     pub(crate) fn open<T>(
         &self,
         db: &Db,
@@ -82,7 +82,7 @@ impl MessageRow {
         self.shown == 1
     }
 
-    /// What people see of it and a search goes through.
+    /// Returns the visible and searchable text.
     pub(crate) fn text(&self, db: &Db) -> Result<Zeroizing<String>, StoreError> {
         Ok(Zeroizing::new(match self.direction {
             Direction::Outgoing => self.open(db, rows::read_outgoing)?.text,
@@ -95,13 +95,13 @@ impl MessageRow {
 }
 
 impl Db {
-    /// A message that people see and that is known to be there.
+    /// Returns a visible message that must exist.
     pub(crate) fn shown(&self, row: i64) -> Result<MessageRow, StoreError> {
         let found = self.row(message_columns!("WHERE id = ?1"), [row], MessageRow::of)?;
         found.ok_or_else(|| Table::Message.damaged(row))
     }
 
-    /// A message's row and whose conversation it belongs to.
+    /// Returns a message's row id and its conversation's `person` id.
     pub(crate) fn message_row(
         &self,
         id: &MessageId,
@@ -166,7 +166,7 @@ impl Db {
         })
     }
 
-    /// What changes about a message from us. Every such message has it.
+    /// Returns the mutable state of an outgoing message, which always exists.
     pub(crate) fn outgoing_state(&self, row: i64) -> Result<OutgoingState, StoreError> {
         let (waiting_for, retry_at, sealed) = self
             .row(
@@ -182,8 +182,8 @@ impl Db {
         )
     }
 
-    /// Whose unread message it is, if it is one, and what changes about a message
-    /// to us. Every such message has it.
+    /// Returns an incoming message's sender if it is unread, and its mutable state, which always
+    /// exists.
     pub(crate) fn incoming_state(
         &self,
         row: i64,
@@ -252,8 +252,8 @@ pub(crate) fn incoming_place(row: i64, unread_from: Option<i64>) -> Place {
     Place::new(Table::Incoming, row).maybe(unread_from)
 }
 
-/// The columns of `envelope` in clear, in their order, but for its own id.
-/// `pending` is left out: it follows from the table `handed`.
+/// The plaintext columns of `envelope` in table order, except the envelope id. `pending` is omitted
+/// because it is derived from the `handed` table.
 pub(crate) struct EnvelopeColumns {
     pub(crate) row: i64,
     pub(crate) person: i64,
@@ -292,7 +292,7 @@ impl EnvelopeColumns {
     }
 }
 
-/// `until` is left out: it only grows.
+/// Builds a `seen` row's associated data. `until` is omitted because it only increases.
 pub(crate) fn seen_place(envelope_id: &EnvelopeId) -> Place {
     Place::new(Table::Seen, 0).bytes(envelope_id.as_bytes())
 }

@@ -1,7 +1,7 @@
-//! Where a message that comes stands in its conversation (spec/delivery.md, section 5).
+//! Placement of incoming messages in their conversation (spec/delivery.md, section 5).
 //!
-//! What we write always stands at the end. For what others wrote [`place`] decides, from
-//! what is here at that moment: pure, and once for each message.
+//! Outgoing messages are always appended. For incoming ones, the pure function [`place`] decides
+//! once per message, based on what is stored at that moment.
 
 use core::time::Duration;
 
@@ -9,72 +9,73 @@ use tortalk_mesh::IncomingMessage;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, MESSAGE_LATE_AFTER, RESEAL_FOR};
 use tortalk_model::{ChainId, UnixMillis};
 
-/// How many of our messages above a place tell how far the clocks are apart.
+/// Number of our preceding messages used to estimate the clock offset.
 const NEAR: usize = 8;
-/// No message is longer on its way, but for those that are asked for again.
+/// Maximum transit time of a message, unless it is resent on request.
 const UNDER_WAY_MAX: Duration = RESEAL_FOR.saturating_add(ENVELOPE_LIFE_MAX);
 
-/// A message that has its place.
+/// A message with its ordering data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Said {
-    /// Its row.
+    /// Its row id.
     pub(crate) row: i64,
-    /// Who wrote it, and when.
+    /// Its author and timestamps.
     pub(crate) by: By,
 }
 
-/// Who wrote a message.
+/// The author of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum By {
-    /// We did, at this time by our clock.
+    /// We wrote it, at this time by our clock.
     Us(UnixMillis),
-    /// They did.
+    /// The contact wrote it.
     Them(Theirs),
 }
 
-/// What is known of a message of theirs.
+/// Ordering data of an incoming message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Theirs {
     /// Its chain.
     pub(crate) chain_id: ChainId,
-    /// Its number there; 0 if it has none.
+    /// Its counter in that chain; 0 if it has none.
     pub(crate) counter: u64,
     /// When it was written, by their clock.
     pub(crate) sent_at: UnixMillis,
-    /// When it came, by ours.
+    /// When it arrived, by our clock.
     pub(crate) received_at: UnixMillis,
 }
 
 impl By {
-    /// A message of theirs.
+    /// Extracts the ordering data of an incoming message.
     pub(crate) const fn them(message: &IncomingMessage) -> Self {
         let &IncomingMessage { chain_id, counter, sent_at, received_at, .. } = message;
         Self::Them(Theirs { chain_id, counter, sent_at, received_at })
     }
 }
 
-/// A receipt for a message of ours.
+/// The timestamps of a receipt for one of our messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Receipt {
-    /// When it was made, by their clock: they had the message then.
+    /// When it was created, by their clock. They had the message by then.
     pub(crate) made_at: UnixMillis,
-    /// When it came, by ours.
+    /// When it arrived, by our clock.
     pub(crate) came_at: UnixMillis,
 }
 
-/// The end of a conversation, from the top.
+/// The last messages of a conversation, in display order.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct End<'a> {
     pub(crate) said: &'a [Said],
-    /// Nothing stands above it.
+    /// True if these are the whole conversation.
     pub(crate) is_whole: bool,
 }
 
-/// How many of these messages stand above a new one of theirs; none if that rests on what
-/// stands above them all. `receipt_for` finds the first receipt for a row of ours.
+/// Returns the index in `end` at which to insert an incoming message, or `None` if that depends on
+/// earlier messages. `receipt_for` looks up the first receipt for one of our rows.
 ///
 /// # Errors
-/// Those of `receipt_for`.
+///
+/// Any error from `receipt_for`.
 pub(crate) fn place<E>(
     new: &Theirs,
     end: End<'_>,
@@ -82,7 +83,7 @@ pub(crate) fn place<E>(
 ) -> Result<Option<usize>, E> {
     let End { said, is_whole } = end;
     let Some((first, last)) = between_numbers(new, end) else { return Ok(None) };
-    // Whatever stands above the end, it may stand there unless something forbids it.
+    // Without a lower bound, the message could belong above the loaded tail.
     let (mut first, mut is_bound) = (first.unwrap_or(0), first.is_some() || is_whole);
     let mut clocks = Vec::new();
     for (at, one) in said.iter().enumerate().take(last).skip(first).rev() {
@@ -101,7 +102,7 @@ pub(crate) fn place<E>(
     if first == last {
         return Ok(Some(last));
     }
-    // What is above tells more of their clock at that time than what they had later.
+    // Earlier messages say more about their clock at that time than later ones.
     let (mut near, mut earliest) = (Vec::new(), None);
     let ours = said[..first].iter().rev().filter_map(|one| match one.by {
         By::Us(written_at) => Some((one.row, written_at)),
@@ -120,8 +121,8 @@ pub(crate) fn place<E>(
     Ok(Some(first + fewest_contradictions(new, written_at, &said[first..last])))
 }
 
-/// The places that the numbers of its chain leave it: the first, where they forbid any, and
-/// the last. None if that rests on what stands above.
+/// Returns the range of positions allowed by the chain's counters: the first, if there is a lower
+/// bound, and the last. Returns `None` if that depends on earlier messages.
 fn between_numbers(new: &Theirs, end: End<'_>) -> Option<(Option<usize>, usize)> {
     let said = end.said;
     let mut last = said.len();
@@ -143,17 +144,17 @@ fn between_numbers(new: &Theirs, end: End<'_>) -> Option<(Option<usize>, usize)>
     end.is_whole.then_some((None, last))
 }
 
-/// When it was written by our clock, as far as that can be known: the clocks agree as
-/// much as what is known of them allows, the nearest first.
+/// Estimates when a message was written by our clock. Assumes the smallest clock offset consistent
+/// with the receipts, applied nearest first.
 fn written_at(
     new: &Theirs,
     near: &[(UnixMillis, Receipt)],
     earliest: Option<UnixMillis>,
 ) -> UnixMillis {
-    // Their clock minus ours. It was written before it came.
+    // Bounds on their clock minus ours. The message was written before it arrived.
     let (mut least, mut most) = (minus(new.sent_at, new.received_at), i128::MAX);
     for (written_at, receipt) in near {
-        // A receipt is made after we wrote, and before it comes.
+        // A receipt is created after we wrote the message and before it arrives.
         let from = least.max(minus(receipt.made_at, receipt.came_at));
         let to = most.min(minus(receipt.made_at, *written_at));
         if from <= to {
@@ -162,8 +163,8 @@ fn written_at(
     }
     let written_at = i128::from(new.sent_at.0) - 0.clamp(least, most);
     let written_at = UnixMillis(u64::try_from(written_at.max(0)).unwrap_or(u64::MAX));
-    // Written long before what stands above it, or before any message that can come: that
-    // clock says nothing.
+    // Ignore their clock if it dates the message long before the messages above it, or beyond the
+    // maximum transit time.
     let is_before = |time, by| written_at.saturating_add(by) < time;
     let impossible = earliest.is_some_and(|earliest| is_before(earliest, MESSAGE_LATE_AFTER))
         || near.is_empty() && is_before(new.received_at, UNDER_WAY_MAX);
@@ -174,8 +175,8 @@ fn minus(theirs: UnixMillis, ours: UnixMillis) -> i128 {
     i128::from(theirs.0) - i128::from(ours.0)
 }
 
-/// The place among these at which the fewest stand on the wrong side of it by their times;
-/// of several the last. So one wrong time moves nothing far.
+/// Returns the last position that minimises the number of messages whose timestamps put them on the
+/// wrong side. A single wrong timestamp therefore has little effect.
 fn fewest_contradictions(new: &Theirs, written_at: UnixMillis, said: &[Said]) -> usize {
     let (mut best, mut wrong, mut fewest) = (0, 0_i64, 0_i64);
     for (at, one) in said.iter().enumerate() {

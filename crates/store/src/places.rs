@@ -1,6 +1,5 @@
-//! The order of conversations: in memory for [`crate::order`], which looks at as much of
-//! the end of one as it needs, and on the disk as a number for each message, by which pages
-//! are read.
+//! Conversation order. In memory it is the tail of each conversation, loaded as far as
+//! [`crate::order`] needs. On disk it is a sparse position number per message, used for paging.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -16,44 +15,43 @@ use crate::messages::{Direction, MessageRow, message_columns};
 use crate::order::{self, By, End, Receipt, Said, Theirs};
 use crate::rows;
 
-/// Room beside a message that was stored at the end.
+/// Gap left before each appended message.
 const ROOM: i64 = 1 << 32;
-/// As much of it is taken for one that comes late: those that follow it, one by one, find
-/// room for thousands.
+/// Maximum part of a gap used by a late message, which leaves room for thousands more after it.
 const STEP: i64 = 1 << 20;
-/// When there is none left, so many neighbours move first.
+/// Initial number of neighbours to renumber when a gap is exhausted.
 const MOVED: i64 = 16;
-/// So much of a conversation is read first; each time that it was not enough, thrice as much
-/// as there is.
+/// Size of the first read of a conversation's tail. Each further read adds three times what is
+/// loaded.
 const READ_FIRST: usize = 32;
-/// Conversations that are remembered.
+/// Maximum number of cached conversations.
 const REMEMBERED_MAX: usize = 1_024;
 
-/// What [`crate::order`] asks, in memory.
+/// Cache of the data that [`crate::order`] needs.
 #[derive(Default)]
 pub(crate) struct Conversations {
-    /// By person.
+    /// Conversation tails by `person` id.
     ends: BTreeMap<i64, Known>,
-    /// First receipts that were looked up, by row.
+    /// Cached first receipts by row id.
     receipts: BTreeMap<i64, Option<Receipt>>,
-    /// The first row of the open transaction.
+    /// The first row inserted by the open transaction.
     pending: Option<i64>,
 }
 
-/// What is remembered of a conversation: its end.
+/// The cached tail of a conversation.
 struct Known {
-    /// From the top.
+    /// The messages in display order.
     said: Vec<Said>,
     is_whole: bool,
 }
 
 impl Conversations {
-    /// A message of ours has another receipt.
+    /// Invalidates the cached receipt of a message that has a new one.
     pub(crate) fn forget_receipt(&mut self, row: i64) {
         self.receipts.remove(&row);
     }
 
-    /// The open transaction was committed.
+    /// Handles the commit of the open transaction.
     pub(crate) fn commit(&mut self) {
         self.pending = None;
         if self.ends.len() > REMEMBERED_MAX {
@@ -62,14 +60,14 @@ impl Conversations {
         }
     }
 
-    /// The open transaction never was.
+    /// Handles the rollback of the open transaction.
     pub(crate) fn rollback(&mut self) {
         self.receipts.clear();
         let Some(first) = self.pending.take() else { return };
         self.ends.values_mut().for_each(|known| known.said.retain(|one| one.row < first));
     }
 
-    /// Decides where a new message stands, which is not stored yet; its place on the disk.
+    /// Places a new message that is not stored yet and returns its on-disk position.
     pub(crate) fn put(&mut self, db: &Db, person: i64, new: Said) -> Result<i64, StoreError> {
         self.pending.get_or_insert(new.row);
         let By::Them(theirs) = &new.by else {
@@ -118,7 +116,7 @@ impl Known {
         Ok(known)
     }
 
-    /// Reads on towards the top.
+    /// Loads earlier messages.
     fn read_on(&mut self, db: &Db, person: i64) -> Result<(), StoreError> {
         let count = READ_FIRST.max(3 * self.said.len());
         let above = self.said.first().map_or(Ok(i64::MAX), |first| db.place(first.row))?;
@@ -145,7 +143,7 @@ fn said(db: &Db, row: &MessageRow) -> Result<Said, StoreError> {
     Ok(Said { row: row.row, by })
 }
 
-/// What the first receipt for a message of ours says, by the clock of who made it.
+/// Returns the timestamps of the first receipt, by its creator's clock, for one of our messages.
 fn first_receipt(db: &Db, row: i64) -> Result<Option<Receipt>, StoreError> {
     let receipts =
         db.evidence_for(row, Proofs::Whole)?.into_iter().filter_map(|evidence| match evidence {
@@ -158,19 +156,19 @@ fn first_receipt(db: &Db, row: i64) -> Result<Option<Receipt>, StoreError> {
 }
 
 impl Db {
-    /// Where a message that people see stands.
+    /// Returns the position of a visible message.
     pub(crate) fn place(&self, row: i64) -> Result<i64, StoreError> {
         let place = "SELECT place FROM message WHERE id = ?1";
         let place = self.row(place, [row], |found| found.get::<_, Option<i64>>(0))?;
         place.flatten().ok_or_else(|| Table::Message.damaged(row))
     }
 
-    /// A place below everything that is stored.
+    /// Returns a position after all stored messages.
     fn place_at_end(&self, person: i64) -> Result<i64, StoreError> {
         Ok(self.row(LAST, [person], |found| found.get::<_, i64>(0))?.unwrap_or(0) + ROOM)
     }
 
-    /// A place between two neighbours, which is made where there is none.
+    /// Returns a position between two neighbours, making room if necessary.
     fn place_above(&self, person: i64, above: Option<i64>, below: i64) -> Result<i64, StoreError> {
         let to = self.place(below)?;
         let from = above.map_or(Ok(to - ROOM), |row| self.place(row))?;
@@ -178,15 +176,15 @@ impl Db {
         Ok(from + ((to - from) / 2).min(STEP))
     }
 
-    /// Moves what stands below a place on, as few messages as give each some room; the
-    /// place of the first one then.
+    /// Renumbers as few messages after `from` as needed to leave a gap before each. Returns the new
+    /// position of the first.
     fn make_room(&self, person: i64, from: i64) -> Result<i64, StoreError> {
         let mut count = MOVED;
         loop {
             let rows: Vec<(i64, i64)> =
                 self.rows(BELOW, (person, from, count + 1), |row| Ok((row.get(0)?, row.get(1)?)))?;
             let moved = usize::try_from(count).unwrap_or(usize::MAX);
-            // Below the last message there is always room.
+            // There is always room after the last message.
             let step = match rows.get(moved) {
                 None => ROOM,
                 Some((_, to)) => (to - from) / (count + 1),

@@ -1,4 +1,4 @@
-//! What the machine asks.
+//! The state machine's queries.
 
 use rusqlite::Row;
 use tortalk_keys::relay::RelayAddress;
@@ -58,15 +58,15 @@ const HANDED_TO: &str = "SELECT handed.peer FROM handed
 const OWED: &str = "SELECT seen.envelope_id, seen.sealed FROM owed
     JOIN seen ON seen.envelope_id = owed.envelope_id
     WHERE owed.peer = ?1 AND seen.sealed IS NOT NULL ORDER BY owed.envelope_id LIMIT ?2";
-/// Nobody has this number.
+/// A `person` id that is never assigned.
 const NOBODY: i64 = 0;
 
 impl Store {
-    /// How many envelopes of ours are nowhere but here: no peer and no relay has
-    /// said that it stored them.
+    /// Returns the number of our envelopes that no peer or relay has acknowledged storing.
     ///
     /// # Errors
-    /// When the store cannot be read.
+    ///
+    /// If the store cannot be read.
     pub fn waiting(&self) -> Result<u64, StoreError> {
         let count = self.db.row(WAITING_HERE, [], |row| row.get::<_, i64>(0))?;
         Ok(count.unwrap_or(0).cast_unsigned())
@@ -123,7 +123,7 @@ impl Read for Store {
         found.map(|row| self.db.outgoing_of(&row, Proofs::Whole)).transpose()
     }
 
-    /// The earliest first.
+    /// Returns the earliest first.
     fn due(&self, now: UnixMillis, limit: usize) -> Result<Vec<MessageId>, StoreError> {
         self.db.rows(DUE, (column_of_time(now), column_of_limit(limit)), |row| {
             row.get(0).map(MessageId::from_bytes)
@@ -155,7 +155,7 @@ impl Read for Store {
         })
     }
 
-    /// Of those that [`Read::due`] can name.
+    /// Considers only messages that [`Read::due`] can return.
     fn next_due(&self) -> Result<Option<UnixMillis>, StoreError> {
         let earliest: Option<Option<i64>> = self.db.row(NEXT_DUE, [], |row| row.get(0))?;
         Ok(earliest.flatten().map(|at| UnixMillis(at.cast_unsigned())))
@@ -165,7 +165,7 @@ impl Read for Store {
         self.db.held(id)
     }
 
-    /// An `after` that is not held any more counts as none.
+    /// An `after` that is no longer held is treated as `None`.
     fn pending_for(
         &self,
         contact: &IdentityKey,
@@ -192,7 +192,7 @@ impl Read for Store {
         Ok(found.is_some())
     }
 
-    /// As [`Read::pending_for`] about `after`.
+    /// Treats `after` like [`Read::pending_for`].
     fn to_spread(
         &self,
         peer: &IdentityKey,
@@ -206,7 +206,7 @@ impl Read for Store {
         })
     }
 
-    /// As [`Read::pending_for`] about `after`.
+    /// Treats `after` like [`Read::pending_for`].
     fn carried_for(
         &self,
         mailbox: &MailboxKey,
@@ -340,7 +340,7 @@ impl Read for Store {
 }
 
 impl Store {
-    /// The row of an envelope, or one in front of all.
+    /// Returns an envelope's row id, or 0, which precedes all rows.
     fn row_after(&self, id: Option<EnvelopeId>) -> Result<i64, StoreError> {
         match id {
             Some(id) => Ok(self.db.envelope_row(&id)?.unwrap_or(0)),
@@ -361,8 +361,8 @@ mod tests {
     };
     use crate::{evidence, places};
 
-    /// What must stay fast with ten thousand envelopes and a hundred thousand
-    /// messages goes by an index: no sorting, no walk through a whole table.
+    /// Queries that must stay fast with 10,000 envelopes and 100,000 messages use an index, with no
+    /// sort and no full table scan.
     #[test]
     fn queries_go_by_their_index() {
         let dir = tempfile::tempdir().expect("a folder");

@@ -83,7 +83,7 @@ impl Store {
     }
 }
 
-/// Every table with its number of rows. Read from the schema, so that none is forgotten.
+/// Returns every table with its row count. Read from the schema, so that none is missed.
 fn tables(db: &Db) -> Result<Vec<(String, u64)>, StoreError> {
     let names = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";
     let with_count = |name: String| {

@@ -1,4 +1,4 @@
-//! A new database with what can be read of a damaged one.
+//! Salvages the readable data of a damaged database into a new one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -21,40 +21,40 @@ use crate::store::{
 };
 use crate::vault::ProfileKey;
 
-/// The place of a profile that was repaired. None lies there, so its next start is that of
-/// a copy: contacts are asked for what is missing.
+/// Recorded location of a repaired profile. It matches no real location, so the next start is
+/// handled as that of a copy and contacts are asked to resend what is missing.
 const REPAIRED: &[u8] = b"repaired";
 
-/// What was read of a damaged database.
+/// Summary of a salvage.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Salvaged {
     /// Contacts.
     pub contacts: Count,
-    /// Messages that people see.
+    /// Visible messages.
     pub messages: Count,
-    /// Nothing is damaged, and nothing is missing: there was no need for it.
+    /// True if nothing was damaged or missing, so no repair was needed.
     pub is_sound: bool,
 }
 
-/// How many there are now, and how many there were.
+/// Numbers of saved and lost items.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Count {
-    /// Those that could be read.
+    /// Items that could be read.
     pub saved: u64,
-    /// Those that could not; `None` where the damage hides their number.
+    /// Items that could not be read, or `None` if the damage hides their number.
     pub lost: Option<u64>,
 }
 
-/// Makes a database at `fresh` of what can be read at `damaged`, which is not changed.
-/// What does not open with the profile's key is left out. Where nothing can be read, it is
-/// that of a profile without contacts and messages.
+/// Creates a database at `fresh` from the readable data at `damaged`, which is left unchanged. Rows
+/// that do not open with the profile's key are omitted. If nothing is readable, the result has no
+/// contacts or messages.
 ///
-/// Whoever opens it next finds that it is a copy. `scratch` names a file for the time of
-/// the work. Neither file may be there.
+/// The new database is detected as a copy when it is next opened. `scratch` is the path of a
+/// temporary file. Neither `fresh` nor `scratch` may exist.
 ///
 /// # Errors
-/// [`StoreError::Open`] for a database of a newer program, or where the new one cannot be
-/// written.
+///
+/// [`StoreError::Open`] if the database is from a newer version or the new one cannot be written.
 pub fn salvage(
     damaged: &Path,
     fresh: &Path,
@@ -68,14 +68,14 @@ pub fn salvage(
         let as_it_was = tortalk_sqlite::open(fresh, &SCHEMA.up_to(wreck.version()))?;
         is_sound = wreck.is_sound();
         wreck.copy_into(&as_it_was)?;
-        // Counted by an index, which is mostly sound when a table is not.
+        // These counts use an index, which is usually intact even if its table is not.
         contacts = wreck.number("SELECT count(*) FROM contact");
         messages = wreck.number("SELECT count(*) FROM message WHERE shown = 1");
     }
     let db = Db::new(tortalk_sqlite::open(fresh, &SCHEMA)?, key);
     let store_id = StoreId::from_bytes(entropy::array(&mut *entropy));
     let mut store = Store::around(db, entropy, store_id);
-    // References are put right before the end.
+    // Dangling references are removed before the commit.
     store.db.connection.execute_batch("PRAGMA foreign_keys = OFF").map_err(sql)?;
     store.begin()?;
     let before = store.db.connection.total_changes();
@@ -105,13 +105,13 @@ pub fn salvage(
         messages: count(messages, "SELECT count(*) FROM message WHERE shown = 1")?,
         is_sound,
     };
-    // Closing moves all of it into the one file.
+    // Closing checkpoints everything into the main file.
     store.db.connection.close().map_err(|(_, error)| sql(error))?;
     Ok(salvaged)
 }
 
 impl Store {
-    /// Gives the numbers of messages that came, of those that open.
+    /// Deletes all rows that do not open. Returns the counters of the remaining incoming messages.
     fn leave_out_what_does_not_open(&mut self) -> Result<Came, StoreError> {
         for name in [STORE, CARDS, RELAYS, ADOPTED, LIVES, KNOWN_UNTIL, CARD_OWED, BARE] {
             let sealed = meta(&self.db, name)?;
@@ -125,7 +125,7 @@ impl Store {
         for person in self.ids("SELECT id FROM person")? {
             self.weed(|store| store.db.identity(person).map(drop))?;
         }
-        // With a proof goes the evidence that points at it.
+        // Evidence that references a deleted proof is removed too.
         for proof in self.ids("SELECT id FROM proof")? {
             self.weed(|store| store.db.shared_proof(proof).map(drop))?;
         }
@@ -148,21 +148,21 @@ impl Store {
         Ok(came)
     }
 
-    /// Drops each row that a reading finds damaged, until it finds none.
+    /// Repeats `read`, deleting each row that it reports as damaged, until it succeeds.
     fn weed(&self, read: impl Fn(&Self) -> Result<(), StoreError>) -> Result<(), StoreError> {
         loop {
             let Err(error) = read(self) else { return Ok(()) };
             let StoreError::Damaged { table, row } = error else { return Err(error) };
             let dropped =
                 self.db.connection.execute(&format!("DELETE FROM {table} WHERE rowid = ?1"), [row]);
-            // What is not there cannot be dropped, and whoever needs it finds that out.
+            // A missing row cannot be deleted. Whatever references it will detect that.
             if dropped.map_err(sql)? == 0 {
                 return Ok(());
             }
         }
     }
 
-    /// Keeps each message whose text opens. Gives the numbers of those that came.
+    /// Keeps each message whose text opens. Returns the counters of the incoming ones.
     fn weed_messages(&mut self) -> Result<Came, StoreError> {
         let mut came = Came::new();
         for id in self.ids("SELECT id FROM message ORDER BY id")? {
@@ -171,7 +171,7 @@ impl Store {
             let opened = match row.direction {
                 Direction::Outgoing => row.open(&self.db, rows::read_outgoing).map(drop),
                 Direction::Incoming => row.open(&self.db, rows::read_incoming).map(|fixed| {
-                    // What people do not see has no number.
+                    // Invisible messages have no counter.
                     if row.place.is_some() && fixed.counter > 0 {
                         let chain = (row.person, *fixed.chain_id.as_bytes());
                         came.entry(chain).or_default().insert(fixed.counter);
@@ -193,7 +193,7 @@ impl Store {
                 Direction::Outgoing => {
                     self.weed(|store| store.db.evidence_for(id, Proofs::Whole).map(drop))?;
                     if self.db.outgoing_state(id).is_err() {
-                        // Nobody knows how far it was. Whoever has it takes no second one.
+                        // Its progress is unknown, so retry it. The recipient ignores duplicates.
                         let state = OutgoingState {
                             envelope_id: None,
                             attempts: 0,
@@ -213,7 +213,7 @@ impl Store {
         Ok(came)
     }
 
-    /// Drops rows that refer to what is not there any more.
+    /// Deletes rows with dangling foreign keys.
     fn drop_loose_ends(&self) -> Result<(), StoreError> {
         loop {
             let mut statement =
@@ -231,7 +231,7 @@ impl Store {
                         let delete = format!("DELETE FROM \"{table}\" WHERE rowid = ?1");
                         self.db.connection.execute(&delete, [row]).map_err(sql)?
                     }
-                    // They have no numbers.
+                    // These tables have no row ids.
                     ("handed", None) => self.db.execute(
                         "DELETE FROM handed WHERE envelope NOT IN (SELECT id FROM envelope)
                             OR peer NOT IN (SELECT id FROM person)",
@@ -251,7 +251,7 @@ impl Store {
         }
     }
 
-    /// Some of what was unread may be lost.
+    /// Recomputes the unread counts, since unread messages may have been lost.
     fn count_unread_anew(&self) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM unread", [])?;
         self.db.execute(
@@ -262,7 +262,7 @@ impl Store {
         Ok(())
     }
 
-    /// Has contacts asked for those of their messages that came and were lost.
+    /// Records lost incoming messages as gaps, so that their senders are asked to resend them.
     fn note_what_is_missing(&mut self, came: &Came) -> Result<(), StoreError> {
         for mut contact in self.contacts()? {
             let Some(chain) = &mut contact.their_chain else { continue };
@@ -285,16 +285,16 @@ impl Store {
     }
 }
 
-/// Numbers of messages that came, by person and chain.
+/// Counters of incoming messages, by `person` id and chain.
 type Came = BTreeMap<(i64, [u8; 8]), BTreeSet<u64>>;
 
-/// Makes a chain say what is not here of it; whether that is anything new.
+/// Recomputes a chain's gaps from the stored counters. Returns true if it changed.
 fn note_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>) -> bool {
     let before = chain.clone();
-    // What follows the last one here is asked for at the next start, as by any copy.
+    // Messages after the last stored one are requested at the next start, as for any copy.
     let last = numbers.last().copied().unwrap_or(0);
     chain.next = chain.next.min(last.saturating_add(1));
-    // Where a chain did not begin here, what was before that never came.
+    // If we did not see the chain's start, the earlier messages never arrived.
     let first = numbers.first().copied().unwrap_or(1);
     let mut expected = if first > RESEND_MESSAGES_MAX as u64 { first } else { 1 };
     let mut gaps = Vec::new();
@@ -304,7 +304,7 @@ fn note_gaps(chain: &mut PeerChain, numbers: &BTreeSet<u64>) -> bool {
         }
         expected = number.saturating_add(1);
     }
-    // The latest matter most where they are too many.
+    // If there are too many gaps, keep the latest.
     let too_many = gaps.len().saturating_sub(CHAIN_GAPS_MAX);
     let since = |from| {
         let known = chain.missing.iter().find(|range| (range.from..=range.to).contains(&from));

@@ -1,9 +1,8 @@
-//! What sealed columns contain, byte for byte.
+//! Plaintext layouts of the sealed columns.
 //!
-//! Each layout begins with its number, `ROW_LAYOUT`. Integers are big-endian;
-//! `bytes` have a 32-bit length in front; what may be missing has a byte 0 or 1
-//! in front. A schema with other layouts has a migration number of its own, so
-//! an unknown number is damage.
+//! Each layout begins with its version, `ROW_LAYOUT`. Integers are big-endian, `bytes` have a
+//! 32-bit length prefix, and optional (`maybe`) fields have a presence byte of 0 or 1. A schema
+//! with different layouts gets its own migration number, so an unknown version indicates damage.
 
 use core::net::IpAddr;
 
@@ -23,12 +22,12 @@ use zeroize::Zeroizing;
 
 use crate::error::StoreError;
 
-/// The number of every layout in this file.
+/// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;
-/// Row contents are our own and authenticated; their length needs no limit.
+/// Rows are authenticated and written by us, so their lengths need no limit.
 const ANY: usize = u32::MAX as usize;
 
-/// Bytes that opened but are not what their table holds.
+/// Error for plaintext that does not match its table's layout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct NotARow;
 
@@ -38,7 +37,7 @@ impl From<LayoutError> for NotARow {
     }
 }
 
-/// The plaintext of a row: wiped when dropped.
+/// The plaintext of a row, zeroised on drop.
 type Plaintext = Zeroizing<Vec<u8>>;
 
 /// `store_id 16`.
@@ -77,12 +76,12 @@ pub(crate) fn read_person(bytes: &[u8]) -> Result<IdentityKey, NotARow> {
     read(bytes, |reader| Ok(IdentityKey::from_bytes(reader.array("identity")?)))
 }
 
-/// `name bytes ‖ standing u8 (1 accepted, 2 blocked, 3 unwanted) ‖ verified u8 ‖
-/// card maybe bytes ‖ invite maybe bytes ‖ store_id maybe 16 ‖ chain_id 8 ‖
-/// next_counter u64 ‖ requested maybe 32 ‖ chain maybe (chain_id 8 ‖ next u64 ‖
-/// asked maybe 32 ‖ asked_at maybe u64 ‖ count u16 ‖ (from u64 ‖ to u64 ‖ since u64)*)
-/// ‖ added_at u64`, and where something is known of their recovery key
-/// `hash maybe 32 ‖ ended maybe heir maybe 32 ‖ before maybe 32 ‖ ask_by maybe bytes`.
+/// `name bytes ‖ standing u8 (1 accepted, 2 blocked, 3 unwanted) ‖ verified u8 ‖ card maybe bytes ‖
+/// invite maybe bytes ‖ store_id maybe 16 ‖ chain_id 8 ‖ next_counter u64 ‖ requested maybe 32 ‖
+/// chain maybe (chain_id 8 ‖ next u64 ‖ asked maybe 32 ‖ asked_at maybe u64 ‖ count u16 ‖ (from u64
+/// ‖ to u64 ‖ since u64)* ‖ count u16 ‖ (earlier 8)*) ‖ asking maybe bytes ‖ added_at
+/// u64`, followed, if there is recovery state, by `hash maybe 32 ‖ ended maybe heir maybe 32 ‖
+/// before maybe 32 ‖ ask_by maybe bytes`.
 pub(crate) fn contact(contact: &Contact) -> Plaintext {
     let cards = [&contact.card, &contact.recovery.ask_by];
     let cards: usize = cards.into_iter().flatten().map(Vec::len).sum();
@@ -118,7 +117,7 @@ fn recovery(writer: Writer, recovery: &Recovery) -> Writer {
     maybe(writer, recovery.ask_by.as_ref(), |writer, card| writer.bytes32(card))
 }
 
-/// What rows of earlier versions do not have.
+/// Reads the recovery state, which rows from earlier versions lack.
 fn read_recovery(reader: &mut Reader<'_>) -> Result<Recovery, NotARow> {
     if reader.rest().is_empty() {
         return Ok(Recovery::default());
@@ -239,8 +238,8 @@ pub(crate) fn read_request(identity: IdentityKey, bytes: &[u8]) -> Result<Contac
     })
 }
 
-/// What of a message from us never changes:
-/// `written_at u64 ‖ body_type u16 ‖ counter u64 ‖ text bytes ‖ signed bytes ‖ signature 64`.
+/// The immutable part of an outgoing message: `written_at u64 ‖ body_type u16 ‖ counter u64 ‖ text
+/// bytes ‖ signed bytes ‖ signature 64`.
 pub(crate) fn outgoing(message: &OutgoingMessage) -> Plaintext {
     finish(
         begin(message.text.len() + message.signed.len())
@@ -253,7 +252,7 @@ pub(crate) fn outgoing(message: &OutgoingMessage) -> Plaintext {
     )
 }
 
-/// What [`outgoing`] wrote.
+/// The fields written by [`outgoing`].
 pub(crate) struct OutgoingFixed {
     pub(crate) written_at: UnixMillis,
     pub(crate) body_type: BodyType,
@@ -276,13 +275,13 @@ pub(crate) fn read_outgoing(bytes: &[u8]) -> Result<OutgoingFixed, NotARow> {
     })
 }
 
-/// What changes about a message from us.
+/// The mutable state of an outgoing message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct OutgoingState {
     pub(crate) envelope_id: Option<EnvelopeId>,
     pub(crate) attempts: u32,
     pub(crate) next_try: Option<UnixMillis>,
-    /// Whether there is a receipt, so that it is never due again.
+    /// True if there is a receipt, so the message is never due again.
     pub(crate) receipted: bool,
 }
 
@@ -307,11 +306,12 @@ pub(crate) fn read_outgoing_state(bytes: &[u8]) -> Result<OutgoingState, NotARow
     })
 }
 
-/// What of a message to us never changes: `signed_hash 32 ‖ sent_at u64 ‖
-/// received_at u64 ‖ chain_id 8 ‖ counter u64 ‖ body_type u16 ‖ body bytes`.
+/// The immutable part of an incoming message: `signed_hash 32 ‖ sent_at u64 ‖ received_at u64 ‖
+/// chain_id 8 ‖ counter u64 ‖ body_type u16 ‖ body bytes`.
 ///
 /// # Errors
-/// [`StoreError::Unstorable`] for a body that is beyond the limits of its type.
+///
+/// [`StoreError::Unstorable`] if the body exceeds the limits of its type.
 pub(crate) fn incoming(message: &IncomingMessage) -> Result<Plaintext, StoreError> {
     let body = message.body.to_bytes().map(Zeroizing::new);
     let body = body.map_err(|_| StoreError::Unstorable(body_len(&message.body)))?;
@@ -327,7 +327,7 @@ pub(crate) fn incoming(message: &IncomingMessage) -> Result<Plaintext, StoreErro
     ))
 }
 
-/// What [`incoming`] wrote.
+/// The fields written by [`incoming`].
 pub(crate) struct IncomingFixed {
     pub(crate) signed_hash: SignedHash,
     pub(crate) sent_at: UnixMillis,
@@ -353,7 +353,7 @@ pub(crate) fn read_incoming(bytes: &[u8]) -> Result<IncomingFixed, NotARow> {
     })
 }
 
-/// What changes about a message to us.
+/// The mutable state of an incoming message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct IncomingState {
     pub(crate) receipt_at: Option<UnixMillis>,
@@ -420,7 +420,7 @@ pub(crate) fn read_evidence(bytes: &[u8]) -> Result<Evidence, NotARow> {
     })
 }
 
-/// `bytes`, the end of the proofs of [`evidence`].
+/// `bytes`: the shared suffix of proofs in [`evidence`].
 pub(crate) fn proof(shared: &[u8]) -> Plaintext {
     finish(begin(shared.len()).bytes32(shared))
 }
@@ -429,8 +429,8 @@ pub(crate) fn read_proof(bytes: &[u8]) -> Result<Vec<u8>, NotARow> {
     read(bytes, |reader| vec(reader, "proof"))
 }
 
-/// What makes two pieces of evidence for one message the same: a peer or a relay
-/// has it once, a receipt of a kind, a cancellation and a giving up count once.
+/// Returns the deduplication key for a piece of evidence. A message has at most one per peer, relay
+/// and receipt kind, one cancellation and one give-up.
 pub(crate) fn evidence_sameness(message_id: &MessageId, evidence: &Evidence) -> Vec<u8> {
     let (kind, peer): (u8, &[u8]) = match evidence {
         Evidence::Handed { peer, .. } => (1, peer.as_bytes()),
@@ -562,7 +562,7 @@ pub(crate) fn read_time(bytes: &[u8]) -> Result<UnixMillis, NotARow> {
     read(bytes, |reader| Ok(UnixMillis(reader.u64("time")?)))
 }
 
-/// `owed u8 (1 if a card is) ‖ after maybe 32`.
+/// `owed u8 (1 if a broadcast is pending) ‖ after maybe 32`.
 pub(crate) fn card_owed(owed: Option<CardOwed>) -> Plaintext {
     finish(maybe(begin(0), owed, |writer, owed| {
         maybe(writer, owed.after, |writer, after| writer.raw(after.as_bytes()))
@@ -579,9 +579,10 @@ pub(crate) fn read_card_owed(bytes: &[u8]) -> Result<Option<CardOwed>, NotARow> 
     })
 }
 
-/// `count u16 ‖ [relay bytes]*`, each as an invite has it.
+/// `count u16 ‖ [relay bytes]*`, each encoded as in an invite.
 ///
 /// # Errors
+///
 /// [`StoreError::Unstorable`] for more than 65,535.
 pub(crate) fn adopted_relays(relays: &[RelayAddress]) -> Result<Plaintext, StoreError> {
     let count = u16::try_from(relays.len()).map_err(|_| StoreError::Unstorable(relays.len()))?;
@@ -612,8 +613,8 @@ pub(crate) fn read_unopened(id: &EnvelopeId, bytes: &[u8]) -> Result<Envelope, N
     })
 }
 
-/// Starts a row. `long` is the length of its fields of variable length: with room
-/// for all of it the buffer never moves and leaves no copies behind.
+/// Starts a row. `long` is the total size of its variable-length fields. Reserving it avoids
+/// reallocations, which would leave copies of the plaintext in memory.
 fn begin(long: usize) -> Writer {
     Writer::with_capacity(256 + long).u8(ROW_LAYOUT)
 }
@@ -665,7 +666,7 @@ fn text(reader: &mut Reader<'_>, field: &'static str) -> Result<String, NotARow>
     String::from_utf8(vec(reader, field)?).map_err(|_| NotARow)
 }
 
-/// The bytes that are in a body, for a message about it.
+/// Returns a body's size, for error messages.
 fn body_len(body: &Body) -> usize {
     match body {
         Body::Text(text) => text.len(),

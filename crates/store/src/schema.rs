@@ -1,11 +1,11 @@
-//! The database's mark and its migrations.
+//! The database's application id and migrations.
 
 use tortalk_sqlite::{Erasure, Migration, Schema};
 
-/// "ttPF" in the header of the file.
+/// "ttPF", stored in the file header.
 const APPLICATION_ID: u32 = 0x7474_5046;
 
-/// What people wrote lies here, so deleted pages are overwritten too.
+/// The profile schema. It holds users' messages, so freed pages are overwritten too.
 pub(crate) const SCHEMA: Schema =
     Schema::new("profile", APPLICATION_ID, Erasure::Pages, MIGRATIONS).for_one_connection();
 

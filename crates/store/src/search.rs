@@ -17,19 +17,19 @@
 use tortalk_textnorm::{composed, is_unspaced, letters};
 use zeroize::Zeroizing;
 
-/// Bytes that one block holds, unless a single text is longer. A block never
-/// grows past what it began with, so no copies of texts are left behind.
+/// Capacity of a block, unless a single text is longer. Blocks never reallocate, so no copies of
+/// texts are left in memory.
 const BLOCK_BYTES: usize = 256 * 1024;
 
-/// The texts of messages that people see.
+/// The normalised texts of all visible messages.
 pub(crate) struct SearchIndex {
-    /// Those of this run, the oldest first.
+    /// Messages from this run, oldest first.
     blocks: Vec<Block>,
-    /// Those from before, the newest first.
+    /// Messages from earlier runs, newest first.
     older: Vec<Block>,
-    /// Messages with lower rows are not here yet; none if all are.
+    /// Rows below this one are not indexed yet; `None` if all are.
     missing_below: Option<i64>,
-    /// What was added since the last commit: gone after a rollback.
+    /// Entries added since the last commit, discarded on rollback.
     pending: Vec<(Entry, Zeroizing<String>)>,
 }
 
@@ -38,31 +38,31 @@ struct Block {
     entries: Vec<(Entry, usize)>,
 }
 
-/// Which message a text belongs to.
+/// The message that an indexed text belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Entry {
     pub(crate) row: i64,
     pub(crate) person: i64,
 }
 
-/// What is sought: words as [`normalise`] makes them, the longest first.
+/// A search query: words as produced by [`normalise`], longest first.
 pub(crate) struct Words(Vec<Zeroizing<String>>);
 
 impl Words {
     pub(crate) fn of(query: &str) -> Self {
         let mut words: Vec<_> =
             query.split_whitespace().map(normalise).filter(|word| !word.is_empty()).collect();
-        // The longest is the rarest.
+        // The longest word is usually the rarest.
         words.sort_by_key(|word| std::cmp::Reverse(word.len()));
         Self(words)
     }
 
-    /// Whether there was no letter or digit.
+    /// Returns true if the query had no letter or digit.
     pub(crate) const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether a text has all of them.
+    /// Returns true if `text` contains all the words.
     pub(crate) fn are_in(&self, text: &str) -> bool {
         self.are_in_normalised(&normalise(text))
     }
@@ -73,18 +73,18 @@ impl Words {
 }
 
 impl SearchIndex {
-    /// Begins where messages with lower rows than this were stored before.
+    /// Creates an index for which all rows below `row` still have to be loaded.
     pub(crate) const fn beginning_at(row: i64) -> Self {
         let missing_below = if row > 1 { Some(row) } else { None };
         Self { blocks: Vec::new(), older: Vec::new(), missing_below, pending: Vec::new() }
     }
 
-    /// Whether the texts of all messages are here.
+    /// Returns true if all messages are indexed.
     pub(crate) const fn is_whole(&self) -> bool {
         self.missing_below.is_none()
     }
 
-    /// Below which row messages are not here yet, if any are.
+    /// Returns the row below which messages are not indexed yet, if any.
     pub(crate) const fn missing_below(&self) -> Option<i64> {
         self.missing_below
     }
@@ -95,29 +95,30 @@ impl SearchIndex {
         self.missing_below = Some(entry.row);
     }
 
-    /// There are no older ones.
+    /// Marks the index as complete.
     pub(crate) const fn complete(&mut self) {
         self.missing_below = None;
     }
 
-    /// Adds a message that is stored by the open transaction.
+    /// Adds a message inserted by the open transaction.
     pub(crate) fn add(&mut self, entry: Entry, text: &str) {
         self.pending.push((entry, normalise(text)));
     }
 
-    /// The open transaction was committed.
+    /// Handles the commit of the open transaction.
     pub(crate) fn commit(&mut self) {
         for (entry, text) in std::mem::take(&mut self.pending) {
             keep(&mut self.blocks, entry, &text);
         }
     }
 
-    /// The open transaction never was.
+    /// Handles the rollback of the open transaction.
     pub(crate) fn rollback(&mut self) {
         self.pending.clear();
     }
 
-    /// Rows with all words, newest first, of those that are `wanted` by row and person.
+    /// Returns the rows that contain all words and pass the `wanted` filter on row and person,
+    /// newest first.
     pub(crate) fn find(
         &self,
         words: &Words,
@@ -152,7 +153,7 @@ fn keep(blocks: &mut Vec<Block>, entry: Entry, text: &str) {
 }
 
 impl Block {
-    /// In the order in which they were added.
+    /// Returns the texts in insertion order.
     fn texts(&self) -> impl DoubleEndedIterator<Item = (Entry, &str)> {
         (0..self.entries.len()).map(|i| {
             let start = i.checked_sub(1).map_or(0, |before| self.entries[before].1);
@@ -162,10 +163,10 @@ impl Block {
     }
 }
 
-/// The words of a text as they are kept and sought.
+/// Normalises a text for indexing and matching.
 fn normalise(text: &str) -> Zeroizing<String> {
     let mut out = Zeroizing::new(String::with_capacity(text.len() * 2 + 8));
-    // A zero width non-joiner stands between parts of words, and many leave it out.
+    // Split at zero-width non-joiners, which separate parts of words and which users often omit.
     for part in text.split(|c: char| c.is_whitespace() || c == '\u{200c}') {
         if part.is_ascii() {
             put_down(part.chars().map(|c| c.to_ascii_lowercase()), &mut out);

@@ -1,4 +1,4 @@
-//! The open database: its life and its transactions.
+//! The open database: lifecycle and transactions.
 
 use core::fmt;
 use std::io::ErrorKind;
@@ -18,46 +18,47 @@ use crate::schema::SCHEMA;
 use crate::search::{Entry, SearchIndex};
 use crate::vault::ProfileKey;
 
-/// Messages that are opened at a time for [`Store::search`].
+/// Number of messages indexed per batch for [`Store::search`].
 const READ_AT_ONCE: i64 = 256;
 
 /// A profile's database.
 ///
-/// Reads see every write that was applied, committed or not. What
-/// [`Store::commit`] returned from is durable. One process holds a profile (the
-/// lock of its folder sees to that), and in it one thread holds the store.
+/// Reads see every applied write, committed or not. Writes are durable once [`Store::commit`]
+/// returns. The directory lock restricts a profile to one process, and within it one thread owns
+/// the store.
 pub struct Store {
     pub(crate) db: Db,
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) index: SearchIndex,
     pub(crate) conversations: Conversations,
-    /// Evidence of an earlier version may have long proofs of its own.
+    /// True if evidence from an earlier version may still have long inline proofs.
     has_long_proofs: bool,
-    /// Proofs that came before this moment may be left.
+    /// Cutoff for a pending cleanup: proofs received before this time may still be stored.
     pub(crate) old_proofs: Option<UnixMillis>,
-    /// Messages are still to be opened for the index.
+    /// True if messages remain to be added to the search index.
     has_unread_texts: bool,
     store_id: StoreId,
     transaction: Transaction,
 }
 
-/// What [`Store::begin`] was followed by so far.
+/// State of the transaction opened by [`Store::begin`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Transaction {
     None,
     Open,
-    /// A write failed, so a commit would keep half of what belongs together.
+    /// A write failed, so a commit would persist a partial change.
     Failed,
 }
 
 impl Store {
-    /// Makes the database of a new profile.
+    /// Creates the database for a new profile.
     ///
-    /// `entropy` gives the store id, and then a nonce for every value sealed.
+    /// `entropy` provides the store id and then a nonce for each sealed value.
     ///
     /// # Errors
-    /// [`StoreError::AlreadyThere`] when one is there; a file that an
-    /// interrupted `create` left is completed.
+    ///
+    /// [`StoreError::AlreadyThere`] if a database exists. A file left by an interrupted `create` is
+    /// completed instead.
     pub fn create(
         path: &Path,
         key: ProfileKey,
@@ -75,19 +76,20 @@ impl Store {
         Ok(store)
     }
 
-    /// Opens a profile's database and brings its tables up to date. It takes as long for a
-    /// million messages as for one; what they say is found out by [`Store::work`].
+    /// Opens a profile's database and migrates its schema. The time taken does not depend on the
+    /// number of messages; they are indexed later by [`Store::work`].
     ///
     /// # Errors
-    /// [`StoreError::NotThere`] without a database, [`StoreError::WrongKey`] when
-    /// it is another profile's, [`StoreError::Open`] for all else.
+    ///
+    /// [`StoreError::NotThere`] if there is no database, [`StoreError::WrongKey`] if it belongs to
+    /// another profile, and [`StoreError::Open`] otherwise.
     pub fn open(
         path: &Path,
         key: ProfileKey,
         entropy: Box<dyn Entropy + Send>,
     ) -> Result<Self, StoreError> {
         let not_there = || StoreError::NotThere { path: path.to_owned() };
-        // SQLite makes what is missing, and fills what is empty with tables.
+        // Check first, since opening would create a missing file and initialise an empty one.
         match std::fs::metadata(path) {
             Ok(metadata) if metadata.len() == 0 => return Err(not_there()),
             Err(error) if error.kind() == ErrorKind::NotFound => return Err(not_there()),
@@ -105,25 +107,25 @@ impl Store {
         Ok(Self { index, has_long_proofs, has_unread_texts, ..store })
     }
 
-    /// Whether there is something that [`Store::work`] would do.
+    /// Returns true if [`Store::work`] has anything to do.
     pub const fn has_work(&self) -> bool {
         self.has_long_proofs || self.old_proofs.is_some() || self.has_unread_texts
     }
 
-    /// Whether [`Store::work`] is still opening messages for [`Store::search`], which takes
-    /// longer until then.
+    /// Returns true while [`Store::work`] is still indexing messages. [`Store::search`] is slower
+    /// until then.
     pub const fn is_reading_texts(&self) -> bool {
         self.has_unread_texts
     }
 
-    /// Does a little, about a millisecond, of what makes later things fast and need not be
-    /// done before them: opens messages for [`Store::search`], and puts down what an earlier
-    /// version has put down several times. Outside of transactions; where it was cut off it
-    /// goes on after a start.
+    /// Performs about a millisecond of optional background work: indexing messages for
+    /// [`Store::search`], deduplicating proofs stored by an earlier version, or deleting old
+    /// proofs. Call it outside transactions. Interrupted work resumes after a restart.
     ///
     /// # Errors
-    /// When the store cannot be read or written. It does not try the same again then, and all
-    /// else works as before.
+    ///
+    /// If the store cannot be read or written. The failed task is not retried, and everything else
+    /// keeps working.
     pub fn work(&mut self) -> Result<(), StoreError> {
         if core::mem::take(&mut self.has_long_proofs) {
             self.has_long_proofs = self.share_long_proofs()?;
@@ -135,7 +137,7 @@ impl Store {
         Ok(())
     }
 
-    /// Opens some more messages for the index; whether there may be others.
+    /// Indexes the next batch of messages. Returns true if there may be more.
     fn read_texts(&mut self) -> Result<bool, StoreError> {
         let Some(below) = self.index.missing_below() else { return Ok(false) };
         let found = self.db.rows(PAGE, (below, READ_AT_ONCE), MessageRow::of)?;
@@ -149,15 +151,16 @@ impl Store {
         Ok(!found.is_empty())
     }
 
-    /// The life of this database: made with it, shown to contacts.
+    /// Returns the id of this database, which is generated with it and reported to contacts.
     pub const fn store_id(&self) -> StoreId {
         self.store_id
     }
 
-    /// Begins another life, for a database that is a copy of one that was at work.
+    /// Assigns a new store id, for a database that is a copy of one that was in use.
     ///
     /// # Errors
-    /// As [`Store::begin`] and [`Store::commit`]. It has its old id then.
+    ///
+    /// See [`Store::begin`] and [`Store::commit`]. The old id is then kept.
     pub fn renew_id(&mut self) -> Result<(), StoreError> {
         let store_id = StoreId::from_bytes(entropy::array(&mut *self.entropy));
         self.begin()?;
@@ -168,20 +171,21 @@ impl Store {
         Ok(())
     }
 
-    /// Where the database was when [`Store::put_place`] noted it.
+    /// Returns the database's location as recorded by [`Store::put_place`].
     ///
     /// # Errors
-    /// When the store cannot be read.
+    ///
+    /// If the store cannot be read.
     pub fn place(&self) -> Result<Option<Vec<u8>>, StoreError> {
         let Some(sealed) = meta(&self.db, PLACE)? else { return Ok(None) };
         meta_place(PLACE).open(&self.db.key, &sealed, rows::read_place).map(Some)
     }
 
-    /// Notes in the open transaction where the database is; what that means is the
-    /// caller's business.
+    /// Records the database's location in the open transaction. The value is opaque to the store.
     ///
     /// # Errors
-    /// As [`Store::apply`].
+    ///
+    /// See [`Store::apply`].
     pub fn put_place(&mut self, place: &[u8]) -> Result<(), StoreError> {
         self.change(|store| store.put_meta(PLACE, &rows::place(place)))
     }
@@ -189,8 +193,9 @@ impl Store {
     /// Opens a transaction.
     ///
     /// # Errors
-    /// [`StoreError::InTransaction`] when one is open, [`StoreError::Fault`] when
-    /// the database cannot be written.
+    ///
+    /// [`StoreError::InTransaction`] if one is already open, [`StoreError::Fault`] if the database
+    /// cannot be written.
     pub fn begin(&mut self) -> Result<(), StoreError> {
         if self.transaction != Transaction::None {
             return Err(StoreError::InTransaction);
@@ -200,12 +205,13 @@ impl Store {
         Ok(())
     }
 
-    /// Makes everything since [`Store::begin`] durable.
+    /// Commits everything since [`Store::begin`] durably.
     ///
     /// # Errors
-    /// Whatever the error, nothing of it was kept and no transaction is open:
-    /// [`StoreError::NoTransaction`], [`StoreError::Incomplete`] when a write
-    /// failed before, [`StoreError::Fault`] when the disk does not take it.
+    ///
+    /// [`StoreError::NoTransaction`] if none is open, [`StoreError::Incomplete`] if a write failed
+    /// earlier, [`StoreError::Fault`] on a disk error. In every case nothing is kept and no
+    /// transaction remains open.
     pub fn commit(&mut self) -> Result<(), StoreError> {
         let outcome = match self.transaction {
             Transaction::None => return Err(StoreError::NoTransaction),
@@ -220,18 +226,19 @@ impl Store {
                 Ok(())
             }
             Err(error) => {
-                // The error that says why is this one, not the rollback's.
+                // Report the original error, not the rollback's.
                 let _rolled_back = self.rollback();
                 Err(error)
             }
         }
     }
 
-    /// Takes back everything since [`Store::begin`].
+    /// Rolls back everything since [`Store::begin`].
     ///
     /// # Errors
-    /// [`StoreError::NoTransaction`] without one, [`StoreError::Fault`] when the
-    /// database is beyond use.
+    ///
+    /// [`StoreError::NoTransaction`] if none is open, [`StoreError::Fault`] if the database is
+    /// unusable.
     pub fn rollback(&mut self) -> Result<(), StoreError> {
         if self.transaction == Transaction::None {
             return Err(StoreError::NoTransaction);
@@ -240,15 +247,15 @@ impl Store {
         self.index.rollback();
         self.conversations.rollback();
         self.db.forget_numbers();
-        // SQLite rolls back by itself when the disk is full or fails.
+        // SQLite rolls back automatically when the disk is full or fails.
         if !self.db.connection.is_autocommit() {
             self.db.execute("ROLLBACK", [])?;
         }
         Ok(())
     }
 
-    /// Runs changes inside the open transaction; after an error it cannot be
-    /// committed any more.
+    /// Runs `changes` in the open transaction. An error poisons the transaction, so that it cannot
+    /// be committed.
     pub(crate) fn change(
         &mut self,
         changes: impl FnOnce(&mut Self) -> Result<(), StoreError>,
@@ -300,20 +307,20 @@ impl fmt::Debug for Store {
     }
 }
 
-/// The names in the table `meta`.
+/// Keys of the `meta` table.
 pub(crate) const STORE: &str = "store";
 const PLACE: &str = "place";
 pub(crate) const CARDS: &str = "cards";
 pub(crate) const RELAYS: &str = "relays";
-/// Relays of an invite that are ours.
+/// Relays adopted from an invite.
 pub(crate) const ADOPTED: &str = "adopted";
-/// Which databases relays had when they were up last.
+/// Each relay's epoch as of its last connection.
 pub(crate) const LIVES: &str = "relay lives";
-/// Which contacts are still to get our newest card.
+/// Cursor of the card broadcast.
 pub(crate) const CARD_OWED: &str = "card owed";
-/// The last piece of evidence whose proof is forgotten.
+/// The last evidence row whose proof was deleted.
 pub(crate) const BARE: &str = "bare";
-/// The end of the newest key that contacts could know of us.
+/// Expiry of the newest key that our contacts could have learned.
 pub(crate) const KNOWN_UNTIL: &str = "key known until";
 
 pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, StoreError> {

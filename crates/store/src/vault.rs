@@ -1,8 +1,8 @@
-//! The one key of a profile, and what is done with it.
+//! The profile key and encryption at rest.
 //!
-//! Everything secret that a profile keeps on disk is sealed here:
-//! XChaCha20Poly1305 under a key of its own for each purpose. What a place on
-//! disk is found by without being shown is a keyed hash of the thing.
+//! Every secret that a profile stores on disk is sealed here with XChaCha20Poly1305, under a
+//! separate key for each purpose. Values that must be looked up without being revealed are stored
+//! as a keyed hash (a blind index).
 //!
 //! ```text
 //! sealing key = keyed BLAKE2b-256(profile key, SEALING_KEY ‖ purpose)
@@ -11,39 +11,39 @@
 //!               keyed BLAKE2b-256(profile key, TAG ‖ len(purpose) u8 ‖ purpose ‖ bytes)
 //! ```
 //!
-//! `context` says where the sealed bytes belong. Bytes that were moved to
-//! another place do not open there.
+//! `context` identifies where the sealed bytes are stored, so they fail to open if they are moved.
 
 use orion::hazardous::aead::xchacha20poly1305::{Nonce, SecretKey, XChaCha20Poly1305};
 use tortalk_model::hash;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
-/// Bytes that sealing adds: the nonce in front and the tag behind.
+/// Bytes added by sealing: the leading nonce and the trailing tag.
 pub const SEALED_OVERHEAD: usize = NONCE_BYTES + TAG_BYTES;
 
 const NONCE_BYTES: usize = 24;
 const TAG_BYTES: usize = 16;
 
-// These labels never meet another program, so they are not in the protocol's
-// table. They differ from all of its labels in their eleventh byte.
+// These labels are local to the profile, so they are not in the protocol's table. They differ from
+// all of its labels in their eleventh byte.
 const SEALING_KEY: &[u8] = b"tortalk/profile/sealing-key\0";
 const TAG: &[u8] = b"tortalk/profile/tag\0";
 
-/// Why sealed bytes did not open.
+/// Error from opening sealed bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum VaultError {
-    /// Fewer bytes than sealing adds.
+    /// The input is shorter than the sealing overhead.
     #[error("the ciphertext is too short")]
     Truncated,
-    /// Another key, another purpose or place, or changed bytes: they look alike.
+    /// The key, purpose or context is wrong, or the bytes were modified. These cases are
+    /// indistinguishable.
     #[error("decryption failed: the data was modified, moved or encrypted with another key")]
     NotAuthentic,
 }
 
-/// The secret under which a profile's identity, keys and history are sealed.
+/// The key that encrypts a profile's identity, keys and history.
 ///
-/// It is wiped when dropped and has neither `Debug` nor comparison.
+/// It is zeroised on drop and implements neither `Debug` nor comparison.
 #[derive(Clone, Zeroize, ZeroizeOnDrop)]
 pub struct ProfileKey([u8; 32]);
 
@@ -51,20 +51,19 @@ impl ProfileKey {
     /// Length in bytes.
     pub const LEN: usize = 32;
 
-    /// Wraps the bytes, which come from the system's randomness.
+    /// Wraps the bytes, which must come from the OS RNG.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    /// The bytes, for sealing them under a passphrase.
+    /// Returns the raw bytes, for sealing under a passphrase.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
-    /// Seals `plaintext`; the result is [`SEALED_OVERHEAD`] bytes longer.
+    /// Seals `plaintext`. The result includes the nonce and is [`SEALED_OVERHEAD`] bytes longer.
     ///
-    /// `nonce` is drawn at random for each call: 24 bytes never repeat by chance.
-    /// The nonce is part of the result.
+    /// `nonce` must be random for each call; 24 bytes make collisions negligible.
     pub fn seal(
         &self,
         purpose: &'static str,
@@ -86,11 +85,12 @@ impl ProfileKey {
         sealed
     }
 
-    /// Opens what [`ProfileKey::seal`] made for the same purpose and context.
+    /// Opens the output of [`ProfileKey::seal`] for the same purpose and context.
     ///
-    /// Secrets go into a `Zeroizing` at once: the result is not wiped by itself.
+    /// The result is not zeroised automatically, so wrap secrets in `Zeroizing` immediately.
     ///
     /// # Errors
+    ///
     /// See [`VaultError`].
     pub fn open(
         &self,
@@ -113,11 +113,11 @@ impl ProfileKey {
         Ok(plaintext)
     }
 
-    /// A blind name for `bytes`: equal for equal bytes, and without the key
-    /// nobody can tell what it is of.
+    /// Computes a blind index for `bytes`: deterministic, but meaningless without the key.
     ///
     /// # Panics
-    /// When `purpose` is longer than 255 bytes.
+    ///
+    /// If `purpose` is longer than 255 bytes.
     pub fn tag(&self, purpose: &'static str, bytes: &[u8]) -> [u8; 16] {
         let len = u8::try_from(purpose.len()).expect("purposes are a few words in the source");
         let hash = hash::keyed(&self.0, TAG, &[&[len], purpose.as_bytes(), bytes]);

@@ -1,9 +1,9 @@
-//! When two texts are the same to people, in whatever way they were typed.
+//! Unicode normalisation for comparing and searching text.
 //!
-//! [`name`] is for names: two people of the same one are told apart. [`letters`] is for
-//! searching, which finds more: it passes over accents too.
+//! [`name`] normalises names, to detect users with the same name. [`letters`] normalises text for
+//! search and is more lenient: it also ignores accents.
 //!
-//! This crate never says what may be a name, and never keeps a text.
+//! This crate never decides which names are valid and never stores text.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
@@ -29,9 +29,9 @@ pub fn name(text: &str) -> String {
     }
     let seen: String = text.chars().filter(|c| !is_unseen(*c)).collect();
     one_space(&seen, &mut words);
-    // Folding can take apart what was whole, and the other way round.
+    // Case folding does not preserve normalisation, so normalise before and after.
     let parts = DecomposingNormalizerBorrowed::new_nfd().normalize(&words);
-    // Turkish has two letters of which one is `I` when large, and the other `i` when small.
+    // Treat the Turkish dotless and dotted I as plain `i`.
     let folded = CASES.fold_string(&parts).replace('ı', "i").replace("i\u{307}", "i");
     ComposingNormalizerBorrowed::new_nfc().normalize(&folded).into_owned()
 }
@@ -58,7 +58,7 @@ pub fn letters(text: &str) -> impl Iterator<Item = char> {
     let mut before = ' ';
     let parts = DecomposingNormalizerBorrowed::new_nfkd().normalize_iter(text.chars());
     let kept = parts.filter(move |&letter| {
-        // Of `й` and `ў` it is no accent.
+        // In `й` and `ў` the breve is part of the letter, not an accent.
         let is_letter = letter == '\u{306}' && matches!(before, 'И' | 'и' | 'У' | 'у');
         before = letter;
         is_letter || !is_accent(letter) && !is_unseen(letter)
@@ -76,13 +76,13 @@ pub fn letters(text: &str) -> impl Iterator<Item = char> {
     })
 }
 
-/// The same letters in fewer characters (Normalisation Form C).
+/// Recomposes characters into Normalisation Form C.
 pub fn composed(letters: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
     ComposingNormalizerBorrowed::new_nfc().normalize_iter(letters)
 }
 
-/// Whether a letter is of a script that puts no spaces between words: each is sought like a
-/// word.
+/// Returns true if `letter` belongs to a script written without spaces between words. Search treats
+/// each such letter as a word.
 pub const fn is_unspaced(letter: char) -> bool {
     matches!(letter,
         '\u{0e00}'..='\u{0eff}' // Thai, Lao
@@ -93,13 +93,13 @@ pub const fn is_unspaced(letter: char) -> bool {
         | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
 }
 
-/// Accents and vowel points, which many leave out.
+/// Returns true for accents and vowel points, which users often omit.
 const fn is_accent(letter: char) -> bool {
     matches!(letter,
         '\u{300}'..='\u{36f}' | '\u{591}'..='\u{5c7}' | '\u{64b}'..='\u{65f}' | '\u{640}')
 }
 
-/// What has no look of its own: it joins, orders or chooses among forms.
+/// Returns true for invisible characters: joiners, direction controls and variation selectors.
 const fn is_unseen(letter: char) -> bool {
     matches!(letter,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}'

@@ -1,4 +1,4 @@
-//! What counts as Tor (spec/tor.md, section 5.1).
+//! Verifies that a SOCKS port belongs to Tor (spec/tor.md, section 5.1).
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr};
@@ -10,28 +10,29 @@ use crate::socks::{self, Command, Credentials, Destination, Patience, RequestErr
 /// The time limit for Tor's answer to `RESOLVE`.
 const ANSWER_MAX: Duration = Duration::from_secs(10);
 
-/// Why a port is not that of a Tor.
+/// The reason a port is not Tor's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NotTor {
-    /// Nobody listens there, or this program may not open it.
+    /// Nothing listens there, or this process may not connect.
     #[error("cannot connect ({0})")]
     Closed(io::ErrorKind),
-    /// What listens there says nothing, or hangs up.
+    /// The server stays silent or closes the connection.
     #[error("the listener is not responding")]
     Silent,
-    /// No SOCKS, or one that takes no user name and password.
+    /// The server is not SOCKS, or does not accept username and password authentication.
     #[error("the listener is not Tor")]
     OtherMethod,
-    /// It does not know what Tor alone knows.
+    /// The server does not support Tor's extension.
     #[error("the listener is a SOCKS proxy, but not Tor")]
     OtherProxy,
 }
 
-/// Asks a SOCKS port for what only Tor answers. Nothing leaves this machine for it.
+/// Sends a SOCKS request that only Tor answers. No traffic leaves this host.
 ///
 /// # Errors
-/// What is there instead, after 10 s at the latest.
+///
+/// The reason the port is not Tor's, within 10 s.
 pub async fn is_tor(socks: &PortAddress) -> Result<(), NotTor> {
     is_tor_within(ANSWER_MAX, socks).await
 }
@@ -39,7 +40,7 @@ pub async fn is_tor(socks: &PortAddress) -> Result<(), NotTor> {
 async fn is_tor_within(answer_max: Duration, socks: &PortAddress) -> Result<(), NotTor> {
     let mut random = [0];
     getrandom::fill(&mut random).expect("the system's generator answers");
-    // One that is nobody's (RFC 5737), and another one each time.
+    // A random documentation address (RFC 5737).
     let asked = Ipv4Addr::new(192, 0, 2, random[0]);
     let answer = resolve(answer_max, socks, asked).await?;
     // req: TOR-25
@@ -49,7 +50,7 @@ async fn is_tor_within(answer_max: Duration, socks: &PortAddress) -> Result<(), 
     Ok(())
 }
 
-/// The answer for an address; none where the command is refused.
+/// Resolves an address. Returns `None` if the command is refused.
 async fn resolve(
     answer_max: Duration,
     socks: &PortAddress,

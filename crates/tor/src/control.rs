@@ -1,9 +1,8 @@
-//! Tor's control port: commands and their answers, events, and whether anybody still
-//! listens there.
+//! A client for Tor's control port: commands, replies, events and liveness.
 //!
-//! Tor answers commands in their order, and says events in between. One task reads and
-//! writes; a [`Control`] hands commands to it. It ends when the connection does, and when a
-//! command gets no answer in time: a Tor that hangs takes connections and says nothing.
+//! Tor replies to commands in order, with events interleaved. One task does the I/O, and a
+//! [`Control`] passes commands to it. The task ends when the connection closes or a command times
+//! out, because a hung Tor accepts connections but never replies.
 
 mod cookie;
 pub(crate) mod message;
@@ -26,15 +25,15 @@ use self::message::{Message, Reader};
 use crate::PortAddress;
 use crate::socks::Stream;
 
-/// Commands that may wait for Tor at a time; more have to wait before they are sent.
+/// Maximum commands in flight. Further ones wait before being sent.
 const WAITING_MAX: usize = 64;
-/// Events that may wait for this program; Tor says few, and what is lost is asked for again.
+/// Capacity of the event queue. Tor sends few events, and lost state is queried again.
 const EVENTS_MAX: usize = 1024;
-/// The steps in which the time without an answer is counted. A machine that slept, or a
-/// program that was stopped, counts one of them and not all of that time.
+/// The reply timeout is counted in this many ticks, so that a suspended host or stopped process
+/// costs only one tick.
 const STEPS: u32 = 30;
 
-/// What a node may say to a Tor that others use too.
+/// The commands allowed on a shared Tor.
 const TO_A_RUNNING_TOR: &[&str] = &[
     "PROTOCOLINFO",
     "AUTHCHALLENGE",
@@ -49,61 +48,61 @@ const TO_A_RUNNING_TOR: &[&str] = &[
     "QUIT",
 ];
 
-/// Whose Tor is spoken to.
+/// The ownership of a Tor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Whose {
-    /// This program started it, and alone speaks to it.
+    /// Started by this process and used only by it.
     Own,
-    /// Others use it too.
+    /// Shared with other users.
     Others,
 }
 
-/// Why a command was not carried out.
+/// The reason a command failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum ControlError {
-    /// The control port is not reached.
+    /// The control port is unreachable.
     #[error("cannot connect to Tor's control port ({0})")]
     Unreachable(io::ErrorKind),
-    /// Tor wants to know more than this program can tell.
+    /// Authentication failed.
     #[error("cannot authenticate to Tor's control port ({0})")]
     NotLetIn(String),
-    /// It is nothing that may be said to this Tor.
+    /// The command is not allowed on this Tor.
     #[error("this command is not allowed on a shared Tor")]
     NotAllowed,
-    /// Tor refuses.
+    /// Tor rejected the command.
     #[error("Tor rejected the command: {code} {said}")]
     Refused {
-        /// By the control protocol.
+        /// The control protocol's status code.
         code: u16,
-        /// In Tor's words.
+        /// Tor's message.
         said: String,
     },
-    /// The connection is over, or Tor hangs.
+    /// The connection has closed, or Tor is hung.
     #[error("the connection to Tor's control port is closed")]
     Over,
 }
 
-/// A connection with a control port. Clones are of the same one.
+/// A control port connection. Clones share it.
 #[derive(Debug, Clone)]
 pub(crate) struct Control {
     asks: mpsc::Sender<Ask>,
     whose: Whose,
 }
 
-/// The other half of a [`Control`].
+/// The event stream of a [`Control`].
 #[derive(Debug)]
 pub(crate) struct Events(mpsc::Receiver<Message>);
 
 #[derive(Debug)]
 struct Ask {
-    /// With its line's end.
+    /// The command, including its line ending.
     line: Zeroizing<String>,
     answer: oneshot::Sender<Message>,
 }
 
 impl Control {
-    /// Connects, and proves what Tor wants to have proved. `cookie` is where Tor's cookie
-    /// must be, if that is known; else Tor says where it is.
+    /// Connects and authenticates. `cookie` is the required path of Tor's cookie file, if known.
+    /// Otherwise the path that Tor reports is used.
     pub(crate) async fn open(
         at: &PortAddress,
         whose: Whose,
@@ -125,7 +124,7 @@ impl Control {
         Ok((control, Events(heard)))
     }
 
-    /// Says a command and waits for what Tor answers.
+    /// Sends a command and waits for the reply.
     pub(crate) async fn ask(
         &self,
         command: impl Into<Zeroizing<String>>,
@@ -136,7 +135,7 @@ impl Control {
         if self.whose == Whose::Others && !TO_A_RUNNING_TOR.contains(&verb) {
             return Err(ControlError::NotAllowed);
         }
-        // One line is one command. What comes from outside was checked where it came in.
+        // Guard against command injection. External input was already validated on entry.
         if line.contains(['\r', '\n']) {
             return Err(ControlError::Refused {
                 code: 512,
@@ -154,13 +153,13 @@ impl Control {
         }
     }
 
-    /// What `GETINFO` knows of one key.
+    /// Returns the `GETINFO` value of one key.
     pub(crate) async fn info(&self, key: &str) -> Result<String, ControlError> {
         let answer = self.ask(format!("GETINFO {key}")).await?;
         Ok(answer.value(key).unwrap_or_default().to_owned())
     }
 
-    /// Whether this Tor has other users.
+    /// Returns true if this Tor is shared with other users.
     pub(crate) fn is_of_others(&self) -> bool {
         self.whose == Whose::Others
     }
@@ -211,12 +210,12 @@ impl Control {
 }
 
 impl Events {
-    /// The next event; `None` when the connection is over or Tor hangs.
+    /// Returns the next event, or `None` if the connection has closed or Tor is hung.
     pub(crate) async fn next(&mut self) -> Option<Message> {
         self.0.recv().await
     }
 
-    /// One that has come already.
+    /// Returns an already queued event without waiting.
     pub(crate) fn waiting(&mut self) -> Option<Message> {
         self.0.try_recv().ok()
     }
@@ -242,16 +241,16 @@ fn read_cookie(path: &Path) -> io::Result<Zeroizing<[u8; COOKIE_BYTES]>> {
     Ok(cookie)
 }
 
-/// Why a connection is over.
+/// The reason a connection ended.
 #[derive(Debug)]
 enum End {
-    /// Nobody is left who could ask.
+    /// All handles were dropped.
     Unused,
     /// Tor closed it.
     Closed,
-    /// Tor owes an answer for too long.
+    /// A reply timed out.
     Hung,
-    /// It is no Tor.
+    /// The server does not speak the control protocol.
     Garbled,
 }
 

@@ -1,4 +1,4 @@
-//! A door to the parsers for the fuzzer, and in no other build.
+//! Exposes the parsers to the fuzzer. Absent from other builds.
 
 use std::net::IpAddr;
 use std::task::{Context, Poll, Waker};
@@ -6,9 +6,8 @@ use std::task::{Context, Poll, Waker};
 use crate::socks::handshake::{AUTHENTICATED, Handshake};
 use crate::socks::{Command, Credentials, Destination, RequestError};
 
-/// What a SOCKS reply says that is read as [`crate::socks::connect`] does, and how many bytes were
-/// taken for it: the address of one that succeeded, or the code of another. `None` for what is no
-/// reply, or not all of one.
+/// Parses a SOCKS reply as [`crate::socks::connect`] does. Returns the bytes consumed, with the
+/// address on success or the code on failure. Returns `None` for a malformed or incomplete reply.
 pub fn socks_reply(bytes: &[u8]) -> Option<(usize, Result<Option<IpAddr>, u8>)> {
     let script = [&AUTHENTICATED, bytes].concat();
     let mut unread = &script[..];
@@ -26,8 +25,8 @@ pub fn socks_reply(bytes: &[u8]) -> Option<(usize, Result<Option<IpAddr>, u8>)> 
     }
 }
 
-/// The code and the lines of every message on a control port, read in pieces of `cut` bytes;
-/// `None` where something else speaks.
+/// Returns the code and lines of every control port message, read in chunks of `cut` bytes, or
+/// `None` for garbled input.
 pub fn control_messages(bytes: &[u8], cut: usize) -> Option<Vec<(u16, Vec<String>)>> {
     let mut reader = crate::control::message::Reader::default();
     let mut messages = Vec::new();
@@ -46,7 +45,7 @@ pub fn control_words(text: &str) -> Vec<(Option<String>, Vec<u8>)> {
     words.map(|word| (word.name, word.value)).collect()
 }
 
-/// What [`control_words`] takes for one word.
+/// Quotes bytes so that [`control_words`] parses them as one word.
 pub fn control_quote(bytes: &[u8]) -> String {
     crate::control::text::quote(bytes)
 }

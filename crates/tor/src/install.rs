@@ -1,15 +1,15 @@
-//! How people install Tor on this system, and what bridges need.
+//! Commands that install Tor and pluggable transports on this system.
 
 use std::fs;
 use std::sync::OnceLock;
 
-/// Where Tor is to be had for a system without a command for it.
+/// The download page, for systems without a known install command.
 pub const TOR_PAGE: &str = "https://www.torproject.org/download/tor/";
 
 /// A system whose packages are known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum System {
-    /// Debian, Ubuntu and what is made from them.
+    /// Debian, Ubuntu and their derivatives.
     Debian,
     Fedora,
     Arch,
@@ -18,7 +18,7 @@ enum System {
     MacOs,
 }
 
-/// The command that installs Tor here; `None` where none is known.
+/// Returns the command that installs Tor on this system, if known.
 pub fn tor() -> Option<&'static str> {
     Some(match here()? {
         System::Debian => "sudo apt install tor",
@@ -29,7 +29,7 @@ pub fn tor() -> Option<&'static str> {
     })
 }
 
-/// The command that installs what bridges of a kind need; `None` where none is known.
+/// Returns the command that installs a pluggable transport, if known.
 pub fn transport(name: &str) -> Option<&'static str> {
     match (here()?, name) {
         (System::Debian, "obfs4") => Some("sudo apt install obfs4proxy"),
@@ -53,7 +53,7 @@ fn look() -> Option<System> {
     by_release(&text)
 }
 
-/// The system that an `os-release` file is of, or is like.
+/// Identifies the system, or the one it derives from, by its `os-release` file.
 fn by_release(text: &str) -> Option<System> {
     let value = |key: &str| {
         let mut lines = text.lines().filter_map(|line| line.trim().split_once('='));

@@ -1,4 +1,4 @@
-//! Keeps a Tor there, for as long as somebody has a handle on it.
+//! Supervises a Tor for as long as a handle exists.
 
 use std::convert::Infallible;
 use std::env;
@@ -26,32 +26,32 @@ use crate::{Options, PortAddress};
 
 /// Tor's own SOCKS port, and that of Tor Browser.
 const SOCKS_PORTS: [u16; 2] = [9050, 9150];
-/// The control ports that go with them.
+/// The corresponding control ports.
 const CONTROL_PORTS: [u16; 2] = [9051, 9151];
-/// Where Debian's Tor has one that its group can open.
+/// The control socket of Debian's Tor, accessible to its group.
 const CONTROL_SOCKET: &str = "/run/tor/control";
-/// Set where the system has a Tor that alone gets out, such as on Whonix.
+/// Set on systems where only the system's Tor can reach the network, such as Whonix.
 const SKIP_LAUNCH: &str = "TOR_SKIP_LAUNCH";
 
-/// For how long a Tor that ends may still be in its folder, and how often it is looked for.
+/// The maximum wait for an exiting Tor to release its directory, and the polling interval.
 const IN_USE_MAX: Duration = Duration::from_secs(6);
 const LOOK_AGAIN: Duration = Duration::from_millis(50);
 
-/// How long things may take.
+/// Timeouts and intervals.
 #[derive(Debug, Clone)]
 pub(crate) struct Times {
-    /// An answer on the control port.
+    /// The timeout for a control port reply.
     pub(crate) answer: Duration,
-    /// The first wait before another try, and the longest: each is twice the last.
+    /// The initial and the maximum retry backoff. It doubles on each attempt.
     pub(crate) again: [Duration; 2],
-    /// The step in which a session counts time.
+    /// The tick interval of a session.
     pub(crate) step: Duration,
-    /// After so long without progress a person is told what Tor said last, or that nothing
-    /// shows whether it works.
+    /// After this long without progress, the user is shown Tor's last message, or that it is
+    /// unknown if Tor works.
     pub(crate) stalled: Duration,
-    /// After so long without progress a private Tor is told to try anew, again and again.
+    /// The interval at which a private Tor without progress is told to retry.
     pub(crate) nudge: Duration,
-    /// After so long without progress a private Tor is started anew.
+    /// After this long without progress, a private Tor is restarted.
     pub(crate) stuck: Duration,
 }
 
@@ -66,17 +66,17 @@ impl Times {
     };
 }
 
-/// What this machine has.
+/// The host's Tor environment.
 #[derive(Debug, Clone)]
 pub(crate) struct System {
     pub(crate) programs: Programs,
-    /// Whether a Tor of this program's own would get out.
+    /// True if a private Tor could reach the network.
     pub(crate) may_start: bool,
-    /// What a private Tor has for its ports.
+    /// The kind of ports a private Tor uses.
     pub(crate) ports: Ports,
-    /// Where a Tor that runs may have its SOCKS port, in the order in which they are tried.
+    /// Candidate SOCKS ports of a running Tor, in the order tried.
     pub(crate) socks: Vec<PortAddress>,
-    /// And its control port.
+    /// Candidate control ports.
     pub(crate) control: Vec<PortAddress>,
 }
 
@@ -97,7 +97,8 @@ impl System {
     }
 }
 
-/// Takes the folder. Somebody who switched Tor off and on again has one there that is just ending.
+/// Locks the directory, waiting briefly. After Tor is switched off and on again, the old process
+/// may still be exiting.
 async fn take_when_free(root: &Path, ports: Ports) -> Result<Folder, FolderError> {
     let given_up = Instant::now() + IN_USE_MAX;
     loop {
@@ -115,37 +116,37 @@ fn is_tails() -> bool {
     release.lines().any(|line| matches!(line, "ID=tails" | "ID=\"tails\""))
 }
 
-/// How Tor is reached.
+/// The endpoints through which Tor is reached.
 #[derive(Debug, Clone)]
 pub(crate) enum Way {
-    /// That is being found out.
+    /// Still being determined.
     Looking,
     /// Through these ports.
     Here {
         socks: PortAddress,
-        /// `None` where Tor does not let this program in.
+        /// `None` if this process has no access to the control port.
         control: Option<Control>,
     },
-    /// There is none.
+    /// No Tor is available.
     Nowhere,
 }
 
-/// What somebody with a handle asks for.
+/// A request from a handle to the supervisor.
 #[derive(Debug)]
 pub(crate) enum Wish {
-    /// The SOCKS port was not reached.
+    /// The SOCKS port was unreachable.
     NotReached,
-    /// A stream came about.
+    /// A stream was established.
     Connected,
-    /// The network is another one, or the machine slept, or a person wants it.
+    /// Retry now, after a network change, a suspend or the user's request.
     LookAgain,
-    /// The service is to be added again.
+    /// Add the onion service again.
     Announce,
-    /// Is the service found by others?
+    /// Check if others can find the onion service.
     Find(oneshot::Sender<bool>),
 }
 
-/// What is shown to those with a handle.
+/// The state published to handles.
 #[derive(Debug)]
 pub(crate) struct Board {
     pub(crate) state: watch::Sender<State>,
@@ -164,7 +165,8 @@ impl Board {
 
     pub(crate) fn way(&self, way: Way) {
         self.way.send_if_modified(|now| {
-            // Between two control connections there is always another way, or none.
+            // A new control connection is always preceded by another state, so comparing SOCKS
+            // ports suffices.
             let is_new = match (&*now, &way) {
                 (Way::Here { socks: now, .. }, Way::Here { socks, .. }) => now != socks,
                 _ => discriminant(now) != discriminant(&way),
@@ -183,7 +185,7 @@ fn set<T: PartialEq>(channel: &watch::Sender<T>, value: T) {
     });
 }
 
-/// What those with a handle want.
+/// The inputs from handles.
 #[derive(Debug)]
 pub(crate) struct Wishes {
     pub(crate) service: watch::Receiver<Option<Service>>,
@@ -199,23 +201,23 @@ pub(crate) struct Keeper {
     pub(crate) wishes: Wishes,
 }
 
-/// How a try to have a Tor went.
+/// The result of an attempt to obtain a Tor.
 enum Try {
-    /// There is none.
+    /// No Tor is available.
     None(Missing),
-    /// There is none before something changes: it is starting, as people see it.
+    /// Blocked until something changes. Shown to users as starting.
     HeldUp(HeldUp),
-    /// There was one.
+    /// A Tor was in use and has ended.
     Was,
 }
 
 impl Keeper {
-    /// Keeps a Tor there until `ended` says so, or until nobody has a handle any more.
+    /// Supervises Tor until `ended` is set or the last handle is dropped.
     pub(crate) async fn keep(mut self, mut ended: watch::Receiver<bool>) {
         let mut private = None;
         tokio::select! {
             biased;
-            // An error says that the last handle is gone.
+            // An error means that the last handle was dropped.
             _ = ended.wait_for(|ended| *ended) => {}
             never = self.forever(&mut private) => match never {},
         }
@@ -253,7 +255,7 @@ impl Keeper {
         }
     }
 
-    /// Waits, but not when somebody says that it is worth a try.
+    /// Sleeps for the backoff, unless a handle requests a retry.
     async fn rest(&mut self, wait: Duration) {
         let until = time::sleep(wait);
         tokio::pin!(until);
@@ -262,7 +264,7 @@ impl Keeper {
                 () = &mut until => return,
                 wish = self.wishes.asked.recv() => match wish {
                     Some(Wish::LookAgain) => return,
-                    // Who asks whether the service is found hears that nobody answers.
+                    // Dropping a lookup request tells its sender that there is no answer.
                     Some(_) => {}
                     None => future::pending().await,
                 }
@@ -270,8 +272,8 @@ impl Keeper {
         }
     }
 
-    /// Finds or starts a Tor, in the order of spec/tor.md, section 5.1, and sees to it for as
-    /// long as it is there.
+    /// Finds or starts a Tor, in the order of spec/tor.md, section 5.1, and supervises it until it
+    /// ends.
     async fn try_once(&mut self, private: &mut Option<Private>) -> Try {
         // req: TOR-64
         if let Some(said) = self.options.conflict(&self.system) {
@@ -293,7 +295,7 @@ impl Keeper {
         if let Some(private) = private.take() {
             private.end().await;
         }
-        // Who wants bridges, or a service that is kept, wants no Tor without.
+        // With bridges or a persistent service configured, do not fall back to a Tor without them.
         let needs_private = self.options.entry_setting().is_some() || self.options.kept.is_some();
         if !needs_private || !self.system.may_start {
             for socks in self.system.socks.clone() {
@@ -305,7 +307,7 @@ impl Keeper {
         Try::None(missing)
     }
 
-    /// Starts a Tor and sees to it. An error says that another one may be tried.
+    /// Starts and supervises a private Tor. An error means that another Tor may be tried.
     async fn private(&mut self, slot: &mut Option<Private>) -> Result<Try, Missing> {
         let program = self.system.programs.tor().filter(|_| self.system.may_start);
         let program = program.ok_or(Missing::NotInstalled)?;
@@ -338,7 +340,7 @@ impl Keeper {
         Ok(Try::Was)
     }
 
-    /// Uses the Tor behind this port for as long as it is there.
+    /// Uses the running Tor at this port until it goes away.
     async fn running(&mut self, socks: &PortAddress) -> Result<(), Missing> {
         self.is_tor(socks).await?;
         if let Some(port) = self.control_of(socks).await {
@@ -398,15 +400,15 @@ impl Keeper {
         })
     }
 
-    /// The control port of the Tor whose SOCKS port this is, if it lets this program in.
+    /// Connects to the control port of the Tor with this SOCKS port, if it grants access.
     async fn control_of(&self, socks: &PortAddress) -> Option<(Control, Events)> {
         let named = self.options.control.as_ref();
         let ports = named.map_or(&self.system.control[..], std::slice::from_ref);
         for port in ports.iter().filter(|port| self.options.near.has(port)) {
             match Control::open(port, Whose::Others, None, self.times.answer).await {
                 Ok((control, events)) => {
-                    // What people name belongs together, though a port before it may have
-                    // another address.
+                    // Trust a configured pair of ports, since port forwarding may change the
+                    // address.
                     let has = control.info("net/listeners/socks").await.unwrap_or_default();
                     if named.is_some() || listeners(&has).iter().any(|known| known.leads_to(socks))
                     {

@@ -1,14 +1,14 @@
-//! Tor for torTalk (spec/tor.md): found or started, watched, and spoken to.
+//! Tor for torTalk (spec/tor.md): finds or starts a Tor, supervises it and talks to it.
 //!
-//! - [`socks`]: one stream through Tor, with credentials that keep it apart from others
-//! - [`check`]: whether a port is that of a Tor
-//! - [`service`]: the onion service that a program offers
-//! - [`state`]: how it stands with Tor, in terms that people can act on
-//! - [`install`]: how people come by a Tor
-//! - [`Tor`]: holds it all together: which Tor is used, its start, its end
+//! - [`socks`]: streams through Tor, isolated by their credentials
+//! - [`check`]: verifies that a port belongs to Tor
+//! - [`service`]: the onion service that an application offers
+//! - [`state`]: the state of Tor, in terms that users can act on
+//! - [`install`]: installation instructions
+//! - [`Tor`]: the entry point, which selects, starts and stops a Tor
 //!
-//! This crate never resolves a name, never connects to anything but Tor's own ports, and
-//! never logs where a stream leads.
+//! This crate never resolves a name, never connects to anything but Tor's own ports, and never logs
+//! a stream's destination.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -1,11 +1,11 @@
-//! Where ports are.
+//! Addresses of Tor's ports.
 
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// Where one of Tor's ports is, or where Tor hands connections over.
+/// The address of one of Tor's ports, or of the target to which Tor forwards connections.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PortAddress {
     /// A TCP port.
@@ -15,7 +15,7 @@ pub enum PortAddress {
 }
 
 impl PortAddress {
-    /// Whether one who listens here is reached at `other`.
+    /// Returns true if a listener on this address is reachable at `other`.
     pub(crate) fn leads_to(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Tcp(here), Self::Tcp(there)) => {
@@ -34,7 +34,7 @@ impl PortAddress {
         }
     }
 
-    /// As Tor writes it in `GETINFO net/listeners/socks`.
+    /// Parses the format of `GETINFO net/listeners/socks`.
     pub(crate) fn read(text: &str) -> Option<Self> {
         match text.strip_prefix("unix:") {
             Some(path) => Some(Self::Unix(path.into())),
@@ -52,18 +52,18 @@ impl fmt::Display for PortAddress {
     }
 }
 
-/// Which addresses are local destinations (spec/tor.md, section 1), loopback aside. By default
-/// none is.
+/// A predicate for local destinations other than loopback (spec/tor.md, section 1). The default
+/// accepts none.
 #[derive(Clone)]
 pub struct Near(Arc<dyn Fn(IpAddr) -> bool + Send + Sync>);
 
 impl Near {
-    /// Asked anew each time: networks change.
+    /// Wraps a predicate, which is evaluated on every use because networks change.
     pub fn new(is_near: impl Fn(IpAddr) -> bool + Send + Sync + 'static) -> Self {
         Self(Arc::new(is_near))
     }
 
-    /// Whether what is said to this port stays where the user allows it.
+    /// Returns true if the port is on this host or on a network that the user allows.
     pub(crate) fn has(&self, port: &PortAddress) -> bool {
         match port {
             PortAddress::Unix(_) => true,

@@ -1,4 +1,4 @@
-//! A Tor of this program's own: its process, from the start to the end.
+//! Lifecycle of a private Tor process.
 
 pub(crate) mod bridges;
 pub(crate) mod folder;
@@ -21,20 +21,20 @@ use self::folder::Folder;
 use crate::PortAddress;
 use crate::control::{Control, ControlError, Events, Whose};
 
-/// Between two looks for a control port that is about to open.
+/// The polling interval while waiting for the control port to open.
 const LOOK_AGAIN: Duration = Duration::from_millis(20);
-/// For how long a Tor that was asked to end may take before it is made to.
+/// The grace period before a Tor that was asked to exit is killed.
 const END_MAX: Duration = Duration::from_secs(5);
-/// The longest line of Tor's that is kept.
+/// The maximum length kept of one line of Tor's output.
 const LINE_BYTES_MAX: usize = 500;
 
-/// An onion service whose key a private Tor keeps in its folder.
+/// A persistent onion service, whose key a private Tor stores in its directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Kept {
-    /// The port that others name.
+    /// The service's virtual port.
     pub port: u16,
-    /// Where Tor hands connections over, each with a line of the PROXY protocol (version 1)
-    /// before it: connections of one circuit come from one address of `fc00:dead:beef:4dad::/64`.
+    /// The target to which Tor forwards connections, each preceded by a PROXY protocol (version 1)
+    /// header. Connections of one circuit share a source address in `fc00:dead:beef:4dad::/64`.
     pub target: PortAddress,
 }
 
@@ -43,47 +43,47 @@ impl Kept {
         folder.root().join("onion")
     }
 
-    /// Its name, once Tor has made the key.
+    /// Returns the onion address, once Tor has generated the key.
     pub(crate) fn name(&self, folder: &Folder) -> Option<String> {
         let text = fs::read_to_string(self.folder(folder).join("hostname")).ok()?;
         Some(text.trim().to_owned())
     }
 }
 
-/// Why there is no private Tor.
+/// An error starting a private Tor.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StartError {
-    /// Its configuration cannot be written, or the program not be started.
+    /// The configuration cannot be written, or the binary cannot be spawned.
     #[error("{}: {error}", path.display())]
     Io {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         error: io::Error,
     },
-    /// It ended at once.
+    /// The process exited immediately.
     #[error("{said}")]
     Ended {
-        /// Its last word.
+        /// Its last error message.
         said: String,
     },
-    /// It runs and cannot be spoken to.
+    /// The process runs, but its control port is unusable.
     #[error(transparent)]
     Control(#[from] ControlError),
 }
 
-/// A Tor that this program started. It ends with it.
+/// A Tor child process. It exits with this process.
 #[derive(Debug)]
 pub(crate) struct Private {
     child: Child,
     control: Option<Control>,
     said: watch::Receiver<String>,
-    /// Held until the process is gone.
+    /// Held until the process has exited.
     folder: Folder,
 }
 
 impl Private {
-    /// Starts a Tor in the folder.
+    /// Starts a Tor in `folder`.
     pub(crate) fn start(
         program: &Path,
         folder: Folder,
@@ -98,7 +98,7 @@ impl Private {
         link_programs(bridges, &root).map_err(at(&root))?;
         let [torrc, defaults] = ["torrc", "torrc.defaults"].map(|name| root.join(name));
         fs::write(&torrc, torrc::torrc(&folder, bridges, kept)).map_err(at(&torrc))?;
-        // Without one of our own Tor reads the system's, which is about another Tor.
+        // Otherwise Tor reads the system's defaults, which are meant for another Tor.
         fs::write(&defaults, "").map_err(at(&defaults))?;
         let mut command = Command::new(program);
         command
@@ -113,12 +113,12 @@ impl Private {
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .kill_on_drop(true);
-        // Tor Browser's comes with its own libraries.
+        // Tor Browser's binary ships with its own libraries.
         #[cfg(target_os = "linux")]
         if let Some(bundle) = program.parent().filter(|folder| folder.ends_with("TorBrowser/Tor")) {
             command.env("LD_LIBRARY_PATH", bundle);
         }
-        // Ctrl-C in a terminal is for this program, which then ends Tor in order.
+        // Deliver Ctrl-C only to this process, which then stops Tor gracefully.
         #[cfg(unix)]
         command.process_group(0);
         #[cfg(windows)]
@@ -135,7 +135,7 @@ impl Private {
         Ok(Self { child, control: None, said, folder })
     }
 
-    /// Waits for its control port, and takes it over.
+    /// Waits for the control port and takes ownership of the process.
     pub(crate) async fn control(
         &mut self,
         patience: Duration,
@@ -153,7 +153,7 @@ impl Private {
             };
             match opened {
                 Ok(opened) => break opened,
-                // The port opens a moment before the cookie is there.
+                // The port opens shortly before the cookie is written.
                 Err(_) if Instant::now() < until => time::sleep(LOOK_AGAIN).await,
                 Err(error) => return Err(error.into()),
             }
@@ -164,18 +164,18 @@ impl Private {
         Ok((control, events))
     }
 
-    /// The onion service that it keeps, if it has made the key.
+    /// Returns the persistent service's onion address, once Tor has generated the key.
     pub(crate) fn name_of(&self, kept: &Kept) -> Option<String> {
         kept.name(&self.folder)
     }
 
-    /// Ends it, in order where it still listens, and waits until it is gone.
+    /// Stops the process, gracefully if it still responds, and waits for it to exit.
     pub(crate) async fn end(mut self) {
         if self.child.try_wait().is_ok_and(|status| status.is_some()) {
             return;
         }
         let asked = async {
-            // It ends when the connection of its owner does.
+            // Tor exits when its owning control connection closes.
             let control = self.control.take()?;
             control.ask("QUIT".to_owned()).await.ok()?;
             self.child.wait().await.ok()
@@ -188,9 +188,9 @@ impl Private {
         }
     }
 
-    /// What it said last, when it has ended.
+    /// Returns the last error message of an exited process.
     async fn last_word(&mut self) -> String {
-        // Both readers are done when the pipes are empty.
+        // Both readers finish once the pipes are drained.
         let all = async { while self.said.changed().await.is_ok() {} };
         if time::timeout(END_MAX, all).await.is_err() {
             tracing::debug!("a child process of Tor is keeping its output open");
@@ -203,8 +203,8 @@ impl Private {
 #[cfg(windows)]
 const CREATE_NO_WINDOW: u32 = 0x0800_0000;
 
-/// Tor cuts the line of a transport at blanks, and some programs have one in their path: they
-/// get another name in the folder that Tor is started in.
+/// Links transport binaries whose path contains a space into Tor's working directory, because Tor
+/// splits the transport line at spaces.
 fn link_programs(bridges: &mut Bridges, root: &Path) -> io::Result<()> {
     for (number, transport) in bridges.transports.iter_mut().enumerate() {
         let Way::Program(program, _) = &mut transport.way else { continue };
@@ -226,8 +226,8 @@ fn link_programs(bridges: &mut Bridges, root: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Reads what Tor prints, always: a Tor that waits for its reader answers nobody. The last
-/// line that tells of trouble is kept.
+/// Continuously drains Tor's output, because Tor stops responding when the pipe is full. Keeps the
+/// last warning or error.
 async fn listen(mut output: impl AsyncRead + Unpin, said: watch::Sender<String>) {
     let mut line = Vec::new();
     let mut buffer = vec![0; 4096];
@@ -253,12 +253,12 @@ async fn listen(mut output: impl AsyncRead + Unpin, said: watch::Sender<String>)
     }
 }
 
-/// Tor's last line sends people to the line before it.
+/// Returns true for Tor's final line, which only refers to the previous one.
 fn is_epilogue(line: &str) -> bool {
     line.contains("Reading config failed") || line.is_empty()
 }
 
-/// `Dec 24 02:01:43.544 [warn] X` without what stands before `X`.
+/// Strips the prefix from a line such as `Dec 24 02:01:43.544 [warn] X`.
 fn without_time(line: &str) -> &str {
     line.split_once("] ").map_or(line, |(_, text)| text)
 }

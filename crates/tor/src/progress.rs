@@ -1,4 +1,4 @@
-//! How a Tor gets on, from what it says on its control port.
+//! Derives Tor's bootstrap progress from its control port output.
 
 use std::time::Duration;
 
@@ -6,27 +6,25 @@ use crate::control::message::Message;
 use crate::control::text::{named, words};
 use crate::state::HeldUp;
 
-/// For how long Tor may stand still before it is said why. Most that goes wrong at a start is
-/// over by then.
+/// The time without progress before a reason is reported. Most startup problems resolve within it.
 const QUIET: Duration = Duration::from_secs(5);
-/// Connections with relays that may fail, one after the other, before it is the network's
-/// fault.
+/// Consecutive failed relay connections after which the network is blamed.
 const TRIES: u32 = 3;
-/// Clocks that differ by less do no harm.
+/// Smaller clock skew is harmless.
 const SKEW_MIN_SECONDS: u64 = 60;
 
-/// What is known of a Tor's way to its first circuit, and of trouble on it.
+/// A Tor's bootstrap progress and any problems observed.
 #[derive(Debug, Default)]
 pub(crate) struct Progress {
     percent: u8,
     has_circuits: bool,
-    /// How long nothing has got on, as far as this program was awake.
+    /// The time without progress, excluding suspend.
     still: Duration,
-    /// How long ago, counted likewise, somebody wanted another try.
+    /// The time since the last requested retry, also excluding suspend.
     since_anew: Duration,
-    /// Connections with relays begun since one succeeded.
+    /// Relay connections launched since the last success.
     tries: u32,
-    /// Why the last of them failed.
+    /// The reason the last one failed.
     failed: String,
     seconds_ahead: Option<i64>,
     has_expired: bool,
@@ -35,8 +33,7 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// What Tor answers when it is asked: the phase of its start, whether it has circuits, and
-    /// whether it has a connection with a relay.
+    /// Records polled status: the bootstrap phase, and if Tor has circuits and a relay connection.
     pub(crate) fn asked(&mut self, phase: &str, has_circuits: bool, is_connected: bool) {
         let percent = named(phase, "PROGRESS").and_then(|text| text.parse().ok());
         let percent = percent.unwrap_or(self.percent);
@@ -53,7 +50,7 @@ impl Progress {
         }
     }
 
-    /// What Tor says unasked.
+    /// Records an asynchronous event.
     pub(crate) fn heard(&mut self, event: &Message) {
         let text = event.last();
         let mut parts = text.splitn(2, ' ');
@@ -64,53 +61,52 @@ impl Progress {
                 let ahead = named(rest, "SKEW").and_then(|text| text.parse::<i64>().ok());
                 self.seconds_ahead = ahead.filter(|ahead| ahead.unsigned_abs() >= SKEW_MIN_SECONDS);
             }
-            // There is no event about this one: all relays look as if their certificates had
-            // run out.
+            // This kind of clock skew has no event. All relays' certificates just appear expired.
             "WARN" if rest.contains("certificate expired") => self.has_expired = true,
             "WARN" => self.said = rest.to_owned(),
             _ => {}
         }
     }
 
-    /// The program of this transport ended.
+    /// Records that this transport's process has exited.
     pub(crate) fn lost_transport(&mut self, name: &str) {
         self.transport = Some(name.to_owned());
     }
 
-    /// Somebody may have mended what held Tor up: that is said again only if it still does.
+    /// Clears the reported problem after a possible fix. It is reported again only if it persists.
     pub(crate) fn begin_anew(&mut self) {
         self.since_anew = Duration::ZERO;
         self.has_expired = false;
         self.seconds_ahead = None;
     }
 
-    /// Time in which this program was awake.
+    /// Advances the timers by time in which this process was awake.
     pub(crate) fn pass(&mut self, time: Duration) {
         self.since_anew = self.since_anew.saturating_add(time);
         self.still = if self.is_working() { Duration::ZERO } else { self.still + time };
     }
 
-    /// For how long nothing has got on; nothing while Tor works.
+    /// Returns the time without progress, which is zero while Tor works.
     pub(crate) fn still(&self) -> Duration {
         self.still
     }
 
-    /// Whether Tor tries to reach relays and has not reached one since.
+    /// Returns true if Tor has launched relay connections since the last success.
     pub(crate) fn is_trying(&self) -> bool {
         self.tries > 0
     }
 
-    /// Whether something can be sent.
+    /// Returns true if Tor can carry traffic.
     pub(crate) fn is_working(&self) -> bool {
         self.has_circuits && self.tries < TRIES
     }
 
-    /// How far the start has come, 0 to 99.
+    /// Returns the bootstrap progress, 0 to 99.
     pub(crate) fn percent(&self) -> u8 {
         self.percent.min(99)
     }
 
-    /// Why Tor does not get on; `stalled` is how long it may take where nothing is known.
+    /// Returns the reason Tor is not progressing. `stalled` is the timeout when no cause is known.
     pub(crate) fn held_up(&self, stalled: Duration) -> Option<HeldUp> {
         if let Some(name) = &self.transport {
             return Some(HeldUp::Transport { name: name.clone() });
@@ -137,8 +133,8 @@ impl Progress {
         self.has_expired = false;
     }
 
-    /// `$PRINT LAUNCHED ID=6`, `$PRINT FAILED REASON=NOROUTE ID=6`. One through a transport
-    /// is launched again and again, and never fails.
+    /// Handles `$PRINT LAUNCHED ID=6` or `$PRINT FAILED REASON=NOROUTE ID=6`. A connection through
+    /// a transport is relaunched repeatedly and never reported as failed.
     fn connection(&mut self, rest: &str) {
         let status = words(rest).into_iter().nth(1).map(|word| word.text()).unwrap_or_default();
         match status.as_str() {
@@ -159,7 +155,7 @@ mod tests {
 
     const STALLED: Duration = Duration::from_secs(120);
 
-    /// What a Tor said, line for line, and then nothing for a while.
+    /// Feeds in lines from Tor, followed by a period of silence.
     fn after(lines: &[&str]) -> Progress {
         let mut progress = Progress::default();
         for line in lines {
@@ -200,7 +196,7 @@ mod tests {
         let skewed = "STATUS_GENERAL WARN CLOCK_SKEW SKEW=-172800 SOURCE=OR:127.0.0.1:23010";
         let clock = HeldUp::Clock { seconds_ahead: Some(-172_800) };
         assert_eq!(held_up(&[skewed]), Some(clock));
-        // A bridge that is not reached is launched again and again.
+        // An unreachable bridge is relaunched repeatedly.
         let bridge = "ORCONN 127.0.0.1:23930 LAUNCHED ID=6";
         assert_eq!(held_up(&[bridge; 3]), Some(HeldUp::Blocked));
         assert_eq!(held_up(&[bridge; 2]), None);
@@ -239,7 +235,7 @@ mod tests {
         for line in tried("NOROUTE") {
             progress.heard(&Message { code: 650, lines: vec![line] });
         }
-        // One relay may be away while others are connected.
+        // One relay may be down while others are connected.
         progress.asked(done, true, true);
         assert!(progress.is_working());
         for line in tried("NOROUTE") {

@@ -1,4 +1,4 @@
-//! The onion service that a program offers.
+//! The onion service that an application offers.
 
 pub(crate) mod announce;
 
@@ -8,23 +8,22 @@ use zeroize::Zeroizing;
 
 use crate::PortAddress;
 
-/// Client keys that a service has: 300 contacts and its owner. Tor publishes no descriptor with
-/// many more.
+/// Maximum client keys per service: 300 contacts and the owner. Tor does not publish a descriptor
+/// with many more.
 pub const CLIENTS_MAX: usize = 301;
 
-/// An onion service as it is wanted. It is added again whenever Tor has a new control
-/// connection (TOR-46), and changed in place when another one of the same seed is wanted:
-/// streams that are open stay.
+/// The desired onion service. It is added again on every new control connection (TOR-46). Replacing
+/// it with one that has the same seed updates it in place and keeps open streams.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Service {
-    /// The Ed25519 seed that its name comes from.
+    /// The Ed25519 seed from which the onion address is derived.
     pub seed: Zeroizing<[u8; 32]>,
-    /// The port that others name.
+    /// The service's virtual port.
     pub port: u16,
-    /// Where Tor hands connections over. A Unix socket's path must have no blanks.
+    /// The target to which Tor forwards connections. A Unix socket's path must not contain spaces.
     pub target: PortAddress,
-    /// X25519 public keys of those who may find it (TOR-40), the first [`CLIENTS_MAX`] of them.
-    /// With none there is no service.
+    /// X25519 public keys of the authorised clients (TOR-40), limited to the first [`CLIENTS_MAX`].
+    /// If empty, no service is published.
     pub clients: Vec<[u8; 32]>,
 }
 
@@ -34,14 +33,14 @@ impl fmt::Debug for Service {
     }
 }
 
-/// How it stands with the service.
+/// The state of the onion service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceState {
-    /// None is wanted, or there is no Tor for it.
+    /// No service is requested, or no Tor is available.
     None,
-    /// Its descriptor is on its way.
+    /// Its descriptor is being uploaded.
     Announcing,
-    /// A descriptor was stored: others can find it (TOR-43).
+    /// A descriptor was stored, so clients can find the service (TOR-43).
     Up {
         /// Its public key.
         public: [u8; 32],

@@ -1,4 +1,4 @@
-//! A Tor whose control port lets this program in: watched, and given its onion service.
+//! Monitors a Tor through its control port and manages its onion service.
 
 use std::future;
 use std::time::Duration;
@@ -18,39 +18,39 @@ use crate::service::ServiceState;
 use crate::service::announce::Announced;
 use crate::state::{State, Which};
 
-/// What Tor is asked to tell unasked. A filter before a control port may let the last alone
-/// through.
+/// The event sets to subscribe to, in order of preference. A control port filter may allow only the
+/// last.
 const EVENTS: &[&str] = &["STATUS_CLIENT STATUS_GENERAL ORCONN WARN HS_DESC", "HS_DESC"];
-/// After so many steps Tor is asked how it stands, though it said nothing.
+/// Tor is polled after this many ticks without an event.
 const LOOK_STEPS: u32 = 10;
 
-/// Whose Tor it is.
+/// The kind of Tor in a session.
 #[derive(Debug, Clone)]
 pub(crate) enum Tor<'a> {
-    /// One that this program started.
+    /// Started by this process.
     Private {
-        /// What it reaches relays through.
+        /// The bridges it uses.
         bridges: &'a Bridges,
-        /// The name of the onion service that it keeps.
+        /// The address of its persistent onion service.
         kept: Option<String>,
     },
-    /// One that others use too.
+    /// Shared with other users.
     Running {
         /// Its SOCKS port.
         socks: PortAddress,
     },
 }
 
-/// Why a session ended.
+/// The reason a session ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Over {
-    /// Tor has gone, or hangs.
+    /// Tor has exited or is hung.
     Gone,
-    /// It stood still for so long that starting it again is worth a try.
+    /// Tor made no progress for so long that a restart may help.
     Stuck,
 }
 
-/// One control connection, from when Tor let this program in to its end.
+/// One control connection, from authentication until it closes.
 pub(crate) struct Session<'a> {
     tor: Tor<'a>,
     control: Control,
@@ -59,15 +59,15 @@ pub(crate) struct Session<'a> {
     times: &'a Times,
     progress: Progress,
     service: Announced,
-    /// Whether Tor still has to be told which service is wanted.
+    /// True if the desired service has yet to be sent to Tor.
     is_owed: bool,
-    /// Who wants to know whether others find the service.
+    /// Callers waiting for the result of a descriptor lookup.
     searches: Vec<oneshot::Sender<bool>>,
-    /// Whether a stream through this Tor came about.
+    /// True if a stream through this Tor has succeeded.
     has_carried: bool,
-    /// For how long Tor had stood still when it was last told to try anew.
+    /// The time without progress when Tor was last told to retry.
     nudged: Duration,
-    /// Where its SOCKS port is, while it has one.
+    /// The SOCKS port, while Tor has one.
     socks: Option<PortAddress>,
 }
 
@@ -99,7 +99,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Sees to this Tor until it is over.
+    /// Monitors this Tor until the session ends.
     pub(crate) async fn run(mut self, wishes: &mut Wishes) -> Over {
         let over = self.watch(wishes).await.unwrap_or_else(|error| {
             tracing::debug!(%error, "lost the control connection to Tor");
@@ -147,7 +147,7 @@ impl<'a> Session<'a> {
                 }
                 changed = wishes.service.changed(), if !self.keeps() => match changed {
                     Ok(()) => self.is_owed = true,
-                    // Nobody is left who could want anything: this is about to end.
+                    // All handles are gone, so this task is about to be cancelled.
                     Err(_) => future::pending().await,
                 },
                 wish = wishes.asked.recv() => {
@@ -160,7 +160,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Whether Tor itself keeps the service: no other is offered then.
+    /// Returns true if Tor manages a persistent service, in which case no other is offered.
     fn keeps(&self) -> bool {
         matches!(self.tor, Tor::Private { kept: Some(_), .. })
     }
@@ -189,14 +189,14 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Asks Tor how it stands, and where its SOCKS port is.
+    /// Queries Tor's status and its SOCKS port.
     async fn look(&mut self) -> Result<(), ControlError> {
         let phase = self.known("status/bootstrap-phase").await?;
         let has_circuits = match self.known("status/circuit-established").await?.as_str() {
             // req: TOR-26
             "1" => true,
             "0" => false,
-            // A filter before the port lets nobody ask.
+            // A control port filter blocks the query.
             _ => self.has_carried,
         };
         let is_connected = self.progress.is_trying()
@@ -205,14 +205,14 @@ impl<'a> Session<'a> {
         // req: TOR-33
         let listeners = listeners(&self.known("net/listeners/socks").await?);
         self.socks = match &self.tor {
-            // What people add to the configuration comes after it.
+            // Listeners added by the user come after ours.
             Tor::Private { .. } => listeners.into_iter().next(),
             Tor::Running { socks } => Some(socks.clone()),
         };
         Ok(())
     }
 
-    /// What Tor knows; nothing where it, or a filter before it, does not say.
+    /// Returns a `GETINFO` value, or an empty string if Tor or a filter refuses.
     async fn known(&self, key: &str) -> Result<String, ControlError> {
         match self.control.info(key).await {
             Err(ControlError::Refused { .. }) => Ok(String::new()),
@@ -220,7 +220,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    /// Takes an event in. Whether it says how Tor stands.
+    /// Handles an event. Returns true if it concerns Tor's status.
     fn heard(&mut self, event: &Message) -> bool {
         let text = event.last();
         if text.starts_with("HS_DESC ") {
@@ -246,8 +246,8 @@ impl<'a> Session<'a> {
             Tor::Running { socks } => Which::Running { socks: socks.clone(), control: true },
         };
         let socks = self.socks.clone().filter(|_| self.progress.is_working());
-        // A stream that Tor is asked for before it has circuits can wait in vain: it is not
-        // looked at again when there are some.
+        // Withhold the port until Tor has circuits, because an earlier stream may never be retried
+        // once they exist.
         self.board.way(match socks {
             Some(socks) => Way::Here { socks, control: Some(self.control.clone()) },
             None => Way::Looking,
@@ -263,8 +263,8 @@ impl<'a> Session<'a> {
         self.board.service(self.service.state());
     }
 
-    /// Helps a Tor of one's own that does not get on: it waits longer after each failure, and
-    /// does not notice when a network is there again.
+    /// Nudges a stalled private Tor, which backs off after each failure and does not notice when
+    /// the network returns.
     async fn push_on(&mut self) -> Result<Option<Over>, ControlError> {
         if !matches!(self.tor, Tor::Private { .. }) {
             return Ok(None);
@@ -282,7 +282,7 @@ impl<'a> Session<'a> {
         Ok(Some(Over::Stuck))
     }
 
-    /// Does what was asked for. `false` when this Tor is none any more.
+    /// Executes a handle's request. Returns `false` if this Tor is gone.
     async fn fulfil(&mut self, wish: Option<Wish>) -> Result<bool, ControlError> {
         match wish {
             None => future::pending().await,
@@ -321,7 +321,7 @@ impl<'a> Session<'a> {
     }
 }
 
-/// `"unix:/a b/socks" "127.0.0.1:9050"`
+/// Parses a listener list such as `"unix:/a b/socks" "127.0.0.1:9050"`.
 pub(crate) fn listeners(text: &str) -> Vec<PortAddress> {
     words(text).iter().filter_map(|word| PortAddress::read(&word.text())).collect()
 }

@@ -16,30 +16,31 @@ use crate::PortAddress;
 use handshake::Handshake;
 pub use stream::Stream;
 
-/// A name that no onion service has: its version is none.
+/// An onion address with an invalid version.
 const NO_ONION: &str = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa.onion";
 
-/// Where a stream leads. Tor is given it as text, an IP address too (TOR-03).
+/// A stream's destination. It is always sent to Tor as text, even an IP address (TOR-03).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Destination {
-    /// A host name, an IP address, or an onion service's name.
+    /// A host name, an IP address or an onion address.
     pub host: String,
-    /// The port there.
+    /// The port.
     pub port: u16,
 }
 
-/// Streams with other credentials are on other circuits.
+/// SOCKS credentials for stream isolation: different credentials use different circuits.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Credentials {
-    /// Hexadecimal digits of 16 random bytes.
+    /// 16 random bytes in hexadecimal.
     password: String,
 }
 
 impl Credentials {
-    /// New ones, from the system's randomness.
+    /// Generates random credentials.
     ///
     /// # Panics
-    /// When the system has none. Nothing safe can be done without it.
+    ///
+    /// If the OS provides no randomness, without which nothing can be done safely.
     pub fn draw() -> Self {
         let mut random = [0; 16];
         getrandom::fill(&mut random).expect("the system's generator answers");
@@ -53,37 +54,37 @@ impl fmt::Debug for Credentials {
     }
 }
 
-/// Why a stream did not come about (spec/tor.md, section 8).
+/// The reason a stream failed (spec/tor.md, section 8).
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConnectError {
-    /// There is no Tor that could be asked: nobody answers at its port, or something else does.
+    /// No Tor is available: its port is closed or served by something else.
     #[error("Tor is unavailable")]
     NoTor,
-    /// Tor's port is open, and Tor says nothing.
+    /// Tor's port is open, but Tor does not respond.
     #[error("timed out waiting for Tor")]
     TimedOut,
-    /// The connection with Tor broke.
+    /// The connection to Tor broke.
     #[error("lost the connection to Tor ({0})")]
     Broken(io::ErrorKind),
-    /// Away, or the service is not up yet.
+    /// The destination is offline, or its service is not published yet.
     #[error("unreachable: offline, or not published yet")]
     NotReached,
-    /// The onion service wants another client key.
+    /// The onion service requires a different client key.
     #[error("the onion service has not authorised this node")]
     NotAllowed,
-    /// No such name can be, or what is stored under it is damaged.
+    /// The address is invalid, or its descriptor is corrupt.
     #[error("invalid address")]
     BadName,
-    /// Reached, and nothing answers there.
+    /// The destination was reached but refused the connection.
     #[error("the destination did not accept the connection")]
     Refused,
 }
 
-/// How long Tor is waited for.
+/// SOCKS timeouts.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Patience {
-    /// For what it answers by itself.
+    /// For replies that Tor generates locally.
     pub(crate) answer: Duration,
     /// For a whole connection (TOR-21).
     pub(crate) connection: Duration,
@@ -94,10 +95,11 @@ impl Patience {
         Self { answer: Duration::from_secs(10), connection: Duration::from_secs(120) };
 }
 
-/// Connects through the Tor whose SOCKS port this is.
+/// Connects through the Tor at this SOCKS port.
 ///
 /// # Errors
-/// Why there is no stream, after 120 s at the latest (TOR-21).
+///
+/// The reason the stream failed, within 120 s (TOR-21).
 pub async fn connect(
     socks: &PortAddress,
     to: &Destination,
@@ -126,15 +128,15 @@ async fn connect_within(
         Err(RequestError::BadName) => return Err(ConnectError::BadName),
     };
     let is_onion = to.host.ends_with(".onion");
-    // Without extended errors this is said of every service that is not reached, too.
+    // Without extended errors, Tor also uses this code for every unreachable service.
     let is_exact = code != GENERAL || is_onion && tells_errors_apart(patience, socks).await;
     Err(if is_exact { meaning(code) } else { ConnectError::NotReached })
 }
 
-/// A failure that has no code of its own.
+/// The general failure code.
 const GENERAL: u8 = 0x01;
 
-/// What a code means, of a Tor that tells them apart.
+/// Maps a reply code from a Tor with extended errors.
 const fn meaning(code: u8) -> ConnectError {
     match code {
         GENERAL | 0x05 => ConnectError::Refused,
@@ -144,8 +146,8 @@ const fn meaning(code: u8) -> ConnectError {
     }
 }
 
-/// Whether this SOCKS port has `ExtendedErrors`. Tor refuses a name that cannot be at once and by
-/// itself.
+/// Returns true if this SOCKS port has `ExtendedErrors`. Probes with an invalid address, which Tor
+/// rejects locally and immediately.
 async fn tells_errors_apart(patience: Patience, socks: &PortAddress) -> bool {
     let patience = Patience { connection: patience.answer, ..patience };
     let to = Destination { host: NO_ONION.to_owned(), port: 80 };

@@ -1,101 +1,101 @@
-//! How it stands with Tor.
+//! The state of Tor.
 
 use crate::PortAddress;
 
-/// What a person can be told, and act on.
+/// The state of Tor, in terms that a user can act on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum State {
-    /// Nobody has asked for Tor.
+    /// Tor is not requested.
     Off,
-    /// Which Tor is there is being found out.
+    /// Searching for an available Tor.
     Looking,
     /// Tor is starting.
     Starting {
-        /// How far it has come, 0 to 99.
+        /// Bootstrap progress, 0 to 99.
         percent: u8,
-        /// Why it does not get on, where that is known.
+        /// The reason it is stalled, if known.
         held_up: Option<HeldUp>,
     },
     /// Circuits are established (TOR-26).
     Working {
-        /// Whose Tor it is.
+        /// The Tor instance in use.
         which: Which,
     },
     /// There is no Tor, and none can be started.
     Missing(Missing),
 }
 
-/// Which Tor is used.
+/// The Tor instance in use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Which {
-    /// One that this program started.
+    /// Started by this process.
     Private,
-    /// One that runs on this machine or that the settings name.
+    /// Already running on this host, or named in the settings.
     Running {
         /// Its SOCKS port.
         socks: PortAddress,
-        /// Whether its control port lets this program in: without it there are no links over Tor.
+        /// True if this process has access to its control port, which links over Tor require.
         control: bool,
     },
 }
 
-/// Why a Tor that is starting does not get on.
+/// The reason Tor's bootstrap is stalled.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum HeldUp {
-    /// This machine's clock is wrong; by so many seconds ahead, where Tor says it.
+    /// This host's clock is wrong.
     Clock {
-        /// Positive when this clock is ahead.
+        /// The skew if Tor reports it, positive when this clock is ahead.
         seconds_ahead: Option<i64>,
     },
-    /// The machine has no network.
+    /// The host has no network.
     NoNetwork,
-    /// No relay of Tor is reached: the network may block Tor, and bridges may help.
+    /// No Tor relay is reachable. The network may block Tor, and bridges may help.
     Blocked,
-    /// A bridge's transport program is missing, or ends at once.
+    /// A bridge's transport binary is missing or exits immediately.
     Transport {
         /// Its name, such as `obfs4`.
         name: String,
     },
-    /// It does not say whether it works, and nothing was reached through it in two minutes.
+    /// Tor does not report its status, and no stream has succeeded within two minutes.
     Unproved {
         /// Its SOCKS port.
         socks: PortAddress,
     },
-    /// No progress for two minutes; Tor's last word on it.
+    /// No progress for two minutes.
     Stalled {
-        /// One line of Tor's.
+        /// Tor's last message, as one line.
         said: String,
     },
 }
 
-/// Why there is no Tor at all.
+/// The reason no Tor is available.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Missing {
-    /// No `tor` program is found, and none runs.
+    /// Tor is neither installed nor running.
     NotInstalled,
-    /// Something else answers at the SOCKS port.
+    /// The server at the SOCKS port is not Tor.
     NotTor {
-        /// Where.
+        /// The SOCKS port.
         socks: PortAddress,
     },
-    /// The SOCKS port of the settings does not answer.
+    /// The configured SOCKS port does not respond.
     NotRunning {
-        /// Where.
+        /// The SOCKS port.
         socks: PortAddress,
     },
-    /// A `tor` program is there and does not start.
+    /// A `tor` binary exists but fails to start.
     DoesNotStart {
-        /// Its last word, one line.
+        /// Its last message, as one line.
         said: String,
     },
-    /// Another program works in the same folder.
+    /// Another process is using the same directory.
     FolderInUse,
-    /// The settings name something that cannot be used: one line of what and what to do.
+    /// The settings are unusable.
     Settings {
-        /// That line.
+        /// One line with the cause and the remedy.
         said: String,
     },
 }

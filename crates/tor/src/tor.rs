@@ -1,4 +1,4 @@
-//! The Tor that a program uses.
+//! The application's handle to Tor.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -19,40 +19,38 @@ use crate::socks::{self, ConnectError, Credentials, Destination, Stream};
 use crate::state::State;
 use crate::{Near, PortAddress};
 
-/// For how long a stream may wait for a Tor that is starting, and for its circuit.
+/// The timeout for a stream, including waiting for Tor to start and for a circuit.
 const CONNECT_MAX: Duration = Duration::from_secs(120);
-/// For how long Tor may look for a descriptor.
+/// The timeout for a descriptor lookup.
 const FIND_MAX: Duration = Duration::from_secs(60);
-/// Wishes that may wait; what does not fit is one of many that say the same.
+/// Capacity of the request queue. Excess requests are duplicates and are dropped.
 const WISHES_MAX: usize = 64;
 
-/// Which Tor is to be used, and how.
+/// Options for selecting and configuring a Tor.
 #[derive(Debug, Clone, Default)]
 pub struct Options {
-    /// The folder of a private Tor; only this program's user can open it. What people who know
-    /// Tor write into `torrc.more` there is added to its configuration. Without one no Tor is
-    /// looked for but the one that `socks` names.
+    /// A private Tor's directory, accessible only to this user. A `torrc.more` file there is added
+    /// to its configuration. If empty, only the Tor at `socks` is tried.
     pub folder: PathBuf,
-    /// What is wrong with the settings, one line of what and what to do. No Tor is used then.
+    /// An error in the settings, as one line with the remedy. If set, no Tor is used.
     pub mistake: Option<String>,
-    /// The SOCKS port that the user names: no other is tried then.
+    /// The user's SOCKS port. If set, no other is tried.
     pub socks: Option<PortAddress>,
-    /// The control port that goes with it.
+    /// The corresponding control port.
     pub control: Option<PortAddress>,
-    /// Where those two may be, besides this machine.
+    /// The addresses, besides this host, at which those ports may be.
     pub near: Near,
-    /// Lines of bridges, as Tor's `Bridge` takes them.
+    /// Bridge lines, in the syntax of Tor's `Bridge` option.
     pub bridges: Vec<String>,
-    /// Programs of transports, `obfs4 exec /usr/bin/obfs4proxy`; those that are not named
-    /// are looked for in the usual places.
+    /// Transport lines, such as `obfs4 exec /usr/bin/obfs4proxy`. Other transports are searched for
+    /// in the usual locations.
     pub transports: Vec<String>,
-    /// An onion service whose key stays in the folder. With it there is a private Tor or none,
-    /// and [`Tor::service`] tells of this service.
+    /// A persistent onion service, whose key is stored in the directory. It requires a private Tor,
+    /// and [`Tor::service`] reports its state.
     pub kept: Option<Kept>,
 }
 
-/// A handle on the Tor that is in use. Clones are of the same one. When the last is gone a
-/// private Tor ends.
+/// A cloneable handle to the Tor in use. A private Tor exits when the last clone is dropped.
 #[derive(Clone)]
 pub struct Tor(Arc<Handle>);
 
@@ -72,9 +70,10 @@ impl fmt::Debug for Tor {
 }
 
 impl Tor {
-    /// Begins to look for a Tor, or to start one, and sees to it from then on.
+    /// Finds or starts a Tor in the background, and supervises it.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime with timers and sockets.
     pub fn start(options: Options) -> Self {
         Self::start_with(options, System::new(), Times::USUAL)
@@ -95,21 +94,21 @@ impl Tor {
         Self(Arc::new(Handle { ended, wanted, wishes, state, service, way }))
     }
 
-    /// How it stands, now and after each change.
+    /// Subscribes to the state of Tor.
     pub fn state(&self) -> watch::Receiver<State> {
         self.0.state.clone()
     }
 
-    /// How it stands with the service, now and after each change.
+    /// Subscribes to the state of the onion service.
     pub fn service(&self) -> watch::Receiver<ServiceState> {
         self.0.service.clone()
     }
 
-    /// A stream to a host, or to a relay's onion service. One that is asked for while Tor is
-    /// starting waits for it.
+    /// Opens a stream to a host or to a relay's onion service. Waits for Tor if it is starting.
     ///
     /// # Errors
-    /// Why there is none. It takes up to 120 s (TOR-21) where Tor does not say so before.
+    ///
+    /// The reason the stream failed, which can take up to 120 s (TOR-21).
     pub async fn connect(
         &self,
         to: &Destination,
@@ -122,11 +121,12 @@ impl Tor {
         time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
-    /// A stream to an onion service that opens to `client_secret` (X25519) alone (TOR-50).
+    /// Opens a stream to an onion service that requires client authorisation with `client_secret`
+    /// (X25519, TOR-50).
     ///
     /// # Errors
-    /// As [`Tor::connect`]; [`ConnectError::NoTor`] also where Tor's control port does not let
-    /// this program in.
+    ///
+    /// As [`Tor::connect`]. Also [`ConnectError::NoTor`] without access to Tor's control port.
     pub async fn connect_as(
         &self,
         to: &Destination,
@@ -140,7 +140,7 @@ impl Tor {
             give_key(&control, &to.host, client_secret).await?;
             let mut connected = self.through(&socks, to, credentials).await;
             if connected.as_ref().is_err_and(|error| *error == ConnectError::NotAllowed) {
-                // Something wiped the key in between.
+                // Tor dropped the key in the meantime.
                 give_key(&control, &to.host, client_secret).await?;
                 connected = self.through(&socks, to, credentials).await;
             }
@@ -150,7 +150,7 @@ impl Tor {
         time::timeout(CONNECT_MAX, connected).await.unwrap_or(Err(ConnectError::TimedOut))
     }
 
-    /// The onion service that is wanted from now on, in place of the one before.
+    /// Sets the desired onion service, replacing the previous one.
     pub fn offer(&self, service: Option<Service>) {
         self.0.wanted.send_if_modified(|wanted| {
             let is_new = *wanted != service;
@@ -159,8 +159,8 @@ impl Tor {
         });
     }
 
-    /// Has Tor look for the own service's descriptor, where others look for it (TOR-52). That
-    /// it is there does not say yet that the service is reached.
+    /// Returns true if Tor can fetch our service's descriptor as a client would (TOR-52). That does
+    /// not prove that the service is reachable.
     pub async fn is_service_found(&self) -> bool {
         let (answer, answered) = oneshot::channel();
         if self.0.wishes.send(Wish::Find(answer)).await.is_err() {
@@ -169,25 +169,25 @@ impl Tor {
         matches!(time::timeout(FIND_MAX, answered).await, Ok(Ok(true)))
     }
 
-    /// Adds the service again, under the same name: others do not find or not reach it.
+    /// Republishes the service under the same address, for when clients cannot find or reach it.
     pub fn offer_again(&self) {
         self.wish(Wish::Announce);
     }
 
-    /// To be called when the network is another one, when the machine has slept, and when a
-    /// person wants it: what waits for a better moment is tried at once.
+    /// Retries immediately, skipping any backoff. Call this after a network change, after a
+    /// suspend, or at the user's request.
     pub fn look_again(&self) {
         self.wish(Wish::LookAgain);
     }
 
-    /// Ends it, a private Tor too, and returns when that is gone.
+    /// Stops supervision and any private Tor, and waits for it to exit.
     pub async fn stop(&self) {
         self.0.ended.send_replace(true);
         let mut state = self.state();
         while state.changed().await.is_ok() {}
     }
 
-    /// Tor's ports, once they are known.
+    /// Waits until Tor's ports are known.
     async fn way(&self) -> Result<(PortAddress, Option<Control>), ConnectError> {
         let mut way = self.0.way.clone();
         let known = way.wait_for(|way| !matches!(way, Way::Looking)).await;
@@ -222,7 +222,7 @@ impl Tor {
     }
 }
 
-/// Tor forgets client keys whenever its configuration is read anew.
+/// Registers a client key. Tor forgets these whenever it reloads its configuration.
 async fn give_key(
     control: &Control,
     host: &str,
@@ -243,7 +243,8 @@ async fn give_key(
     }
 }
 
-/// Others who use the same Tor have no business with the key. What is open stays so.
+/// Removes a client key from a shared Tor, so that its other users cannot use it. Open streams are
+/// unaffected.
 async fn take_key_back(control: &Control, host: &str) {
     if let Some(name) = service_name(host).filter(|_| control.is_of_others())
         && let Err(error) = control.ask(format!("ONION_CLIENT_AUTH_REMOVE {name}")).await
@@ -252,7 +253,8 @@ async fn take_key_back(control: &Control, host: &str) {
     }
 }
 
-/// The name as the control port has it. Nothing else may get into a command.
+/// Returns the validated service id for the control port, so that nothing else can be injected into
+/// a command.
 fn service_name(host: &str) -> Option<&str> {
     host.strip_suffix(".onion").filter(|_| onion_name::to_key(host).is_some())
 }

@@ -6,14 +6,14 @@ use tortalk_model::limits::{BEACON_BYTES_MAX, BEACON_PORT_MIN};
 
 use crate::proto;
 
-/// The version that a node of this protocol version puts into its beacons.
+/// The version that this implementation sends in beacons.
 pub const BEACON_VERSION: u32 = 1;
 
-/// Why a datagram is not a beacon. Such a datagram is dropped without an answer.
+/// Error from decoding a beacon. The datagram is dropped silently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum BeaconError {
-    /// More bytes than a beacon may have.
+    /// The datagram exceeds the size limit.
     #[error("invalid beacon size ({0} bytes)")]
     TooLong(usize),
     /// Not a protobuf message of the right shape.
@@ -25,25 +25,24 @@ pub enum BeaconError {
     /// A port below 1024 or above 65535.
     #[error("port {0} is not allowed")]
     Port(u32),
-    /// An instance id of another length than 16 bytes.
+    /// An instance id that is not 16 bytes long.
     #[error("invalid instance id length ({0} bytes)")]
     InstanceLength(usize),
 }
 
-/// "A node can be dialled at this datagram's source address": nothing more, and
-/// none of it proved.
+/// An unauthenticated announcement that a node can be dialled at the datagram's source address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Beacon {
     /// The beacon's version, at least 1.
     pub version: u32,
     /// The TCP port on which the sender listens, at least 1024.
     pub port: u16,
-    /// This start of the sender.
+    /// The sender's current run.
     pub instance: InstanceId,
 }
 
 impl Beacon {
-    /// The datagram; at most 28 bytes.
+    /// Encodes the beacon as a datagram of at most 28 bytes.
     pub fn encode(&self) -> Vec<u8> {
         proto::Beacon {
             version: self.version,
@@ -53,12 +52,12 @@ impl Beacon {
         .encode_to_vec()
     }
 
-    /// Reads a datagram. A later version is accepted when its fields are those
-    /// of this one; fields that are not known are ignored.
+    /// Decodes a datagram. Later versions are accepted if they have this version's fields; unknown
+    /// fields are ignored.
     ///
     /// # Errors
-    /// [`BeaconError`], in checking order: size, protobuf, version, port,
-    /// instance id.
+    ///
+    /// [`BeaconError`], in the order checked: size, protobuf, version, port, instance id.
     pub fn decode(datagram: &[u8]) -> Result<Self, BeaconError> {
         // req: DSC-02
         if datagram.len() > BEACON_BYTES_MAX {

@@ -3,7 +3,7 @@
 use core::fmt;
 use core::ops::Deref;
 
-/// Bytes of a length outside the limits of their field.
+/// Error for a length outside a field's limits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("{found} bytes where {min}..={max} are allowed")]
 pub struct LengthError {
@@ -15,17 +15,17 @@ pub struct LengthError {
     pub max: usize,
 }
 
-/// `MIN..=MAX` bytes: a frame made of these can always be encoded.
+/// A byte string of `MIN..=MAX` bytes. A frame built from these can always be encoded.
 #[derive(Clone, PartialEq, Eq)]
 pub struct BoundedBytes<const MIN: usize, const MAX: usize>(Vec<u8>);
 
 impl<const MIN: usize, const MAX: usize> BoundedBytes<MIN, MAX> {
-    /// The bytes.
+    /// Returns the bytes.
     pub fn as_slice(&self) -> &[u8] {
         &self.0
     }
 
-    /// The bytes.
+    /// Converts into the bytes.
     pub fn into_vec(self) -> Vec<u8> {
         self.0
     }

@@ -1,4 +1,4 @@
-//! From protobuf messages to checked frames and back.
+//! Conversions between protobuf messages and validated frames.
 
 use core::num::NonZeroU16;
 
@@ -12,32 +12,32 @@ use crate::frames::{
 };
 use crate::proto;
 
-/// Why a frame's body is not what its type says.
+/// Error from decoding a frame's body.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("{message}.{field}: {fault}")]
 pub struct BodyError {
-    /// The message, as `proto/` names it.
+    /// The message name in `proto/`.
     pub message: &'static str,
-    /// The field, as `proto/` names it; `*` when the whole message is meant.
+    /// The field name in `proto/`, or `*` for the whole message.
     pub field: &'static str,
-    /// What is wrong with it.
+    /// The reason the field is invalid.
     pub fault: FieldFault,
 }
 
-/// What is wrong with a field.
+/// The reason a field is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum FieldFault {
-    /// The bytes are not protobuf, or a known field has another wire type.
+    /// The bytes are not protobuf, or a known field has the wrong wire type.
     #[error("invalid protobuf")]
     NotProtobuf,
-    /// A length or count that is not allowed; in bytes or elements.
+    /// An invalid length in bytes, or count of elements.
     #[error("a length of {0} is not allowed")]
     Length(usize),
     /// A number outside its range.
     #[error("{0} is out of range")]
     Range(u64),
-    /// An enum value that is unspecified, unknown, or does not fit the others.
+    /// An enum value that is unspecified, unknown or inconsistent with other fields.
     #[error("the value {0} is not allowed")]
     Value(i32),
 }
@@ -107,7 +107,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
     done.expect("a vector grows as far as it must");
 }
 
-/// Reads the body of a frame; `None` when the type is not known.
+/// Decodes a frame's body. Returns `None` if the type is unknown.
 pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, BodyError>> {
     let frame = match kind {
         FrameType::AUTH => read("Auth", body, auth).map(Frame::Auth),
@@ -301,7 +301,7 @@ const fn ack_result(result: AckResult) -> (proto::AckResult, proto::RefusalReaso
     (proto::AckResult::Refused, reason)
 }
 
-/// A field of exactly the length that its type has.
+/// Converts a fixed-length field.
 // req: LNK-39
 fn fixed<'a, T: TryFrom<&'a [u8]>>(
     message: &'static str,
@@ -311,7 +311,7 @@ fn fixed<'a, T: TryFrom<&'a [u8]>>(
     T::try_from(bytes).map_err(|_| fault(message, field, FieldFault::Length(bytes.len())))
 }
 
-/// A field of a length within the limits of its type.
+/// Converts a field whose type bounds its length.
 fn bounded<T: TryFrom<Vec<u8>>>(
     message: &'static str,
     field: &'static str,

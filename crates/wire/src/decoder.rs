@@ -1,18 +1,18 @@
-//! Cutting a byte stream into frames, one at a time.
+//! Incremental decoding of a byte stream into frames.
 
 use tortalk_model::limits::{FRAME_BYTES_MAX, UNKNOWN_FRAME_BYTES_MAX};
 
 use crate::convert::{self, BodyError};
 use crate::frame::{Frame, FrameType};
 
-/// `length` and `type` in front of a frame's body.
+/// Size of the `length` and `type` that precede a frame's body.
 const HEADER: usize = 6;
 
-/// How a peer broke the framing. The link cannot go on after any of these.
+/// A framing violation by the peer. All are fatal to the link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum FrameError {
-    /// A length that has no room for the type.
+    /// The length is too short to include the type.
     #[error("the frame is too short to hold its type ({0} bytes)")]
     TooShort(u32),
     /// A length over the limit.
@@ -26,37 +26,37 @@ pub enum FrameError {
     /// A critical type that this version does not know.
     #[error("unknown critical frame type {0}")]
     UnknownCritical(FrameType),
-    /// More bytes of unknown frames than a link may carry.
+    /// The link's allowance for bytes in unknown frames is exceeded.
     #[error("too many bytes in frames of unknown types")]
     UnknownBudget,
-    /// A body that is not what its type says.
+    /// The body does not match its type.
     #[error(transparent)]
     Body(#[from] BodyError),
 }
 
-/// Cuts a byte stream into frames.
+/// Incremental frame decoder.
 ///
-/// It holds at most one frame that is not yet whole, and allocates only for
-/// bytes that have come. After an error it returns that error for ever.
+/// Buffers at most one incomplete frame and allocates only for bytes received. Errors are sticky:
+/// every later call returns the same error.
 #[derive(Debug)]
 pub struct FrameDecoder {
     frame_limit: u32,
     unknown_left: usize,
-    /// Header and body of the frame that is arriving.
+    /// Header and body of the incomplete frame.
     partial: Vec<u8>,
-    /// Bytes of an unknown frame that are still to be thrown away.
+    /// Remaining bytes of an unknown frame to discard.
     skip: usize,
     failed: Option<FrameError>,
 }
 
 impl FrameDecoder {
-    /// A decoder with the limits of an authenticated link.
+    /// Creates a decoder with the limits of an authenticated link.
     pub fn new() -> Self {
         Self::with_limits(FRAME_BYTES_MAX, UNKNOWN_FRAME_BYTES_MAX)
     }
 
-    /// A decoder with other limits: type and body of one frame, and the bytes of
-    /// all unknown frames together, both at most those of [`FrameDecoder::new`].
+    /// Creates a decoder with custom limits for one frame (type and body) and for all unknown
+    /// frames combined. Both are capped at the limits of [`FrameDecoder::new`].
     pub fn with_limits(frame_bytes: usize, unknown_bytes: usize) -> Self {
         Self {
             frame_limit: frame_bytes.min(FRAME_BYTES_MAX) as u32,
@@ -67,12 +67,13 @@ impl FrameDecoder {
         }
     }
 
-    /// Takes bytes off the front of `input` until a frame is whole, or returns
-    /// `None` when all are taken.
+    /// Consumes bytes from `input` until a frame is complete. Returns `None` if `input` runs out
+    /// first.
     ///
     /// # Errors
-    /// [`FrameError`], in checking order: the length, the type, the body. A
-    /// length or type is judged as soon as it is there, before the body is.
+    ///
+    /// [`FrameError`], in the order checked: length, type, body. Length and type are checked on
+    /// arrival, without waiting for the body.
     pub fn next(&mut self, input: &mut &[u8]) -> Result<Option<Frame>, FrameError> {
         if let Some(error) = self.failed {
             return Err(error);
@@ -85,7 +86,7 @@ impl FrameDecoder {
         result
     }
 
-    /// Returns `true` if no frame has been received in part.
+    /// Returns true if no frame is partially received.
     pub fn is_between_frames(&self) -> bool {
         self.partial.is_empty() && self.skip == 0
     }
@@ -118,7 +119,8 @@ impl FrameDecoder {
         }
     }
 
-    /// Moves bytes until the partial frame has `wanted`; false when too few came.
+    /// Moves input into the partial frame until it has `wanted` bytes. Returns false if the input
+    /// runs out.
     fn fill(&mut self, wanted: usize, input: &mut &[u8]) -> bool {
         let missing = wanted.saturating_sub(self.partial.len());
         let (taken, rest) = input.split_at(missing.min(input.len()));

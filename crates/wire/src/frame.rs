@@ -7,14 +7,14 @@ use crate::frames::{
     Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
 };
 
-/// The number that says what a frame's body is.
+/// The type number of a frame.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FrameType(pub u16);
 
 impl FrameType {
-    /// The last frame of its sender.
+    /// Closes the link; the sender's last frame.
     pub const BYE: Self = Self(0x0004);
-    /// Asks for a sign of life.
+    /// Keepalive request.
     pub const PING: Self = Self(0x0005);
     /// Answers a ping.
     pub const PONG: Self = Self(0x0006);
@@ -22,25 +22,25 @@ impl FrameType {
     pub const AUTH: Self = Self(0x8001);
     /// Proofs of mailbox keys.
     pub const MAILBOXES: Self = Self(0x8002);
-    /// Features, clock and what is held.
+    /// The sender's features, clock and stored state.
     pub const HELLO: Self = Self(0x8003);
     /// An intro or contact card.
     pub const CARD: Self = Self(0x8010);
-    /// Asks for what the receiver would hand over.
+    /// Requests the envelopes that the receiver would hand over.
     pub const PULL: Self = Self(0x8020);
-    /// Opens the answer to a pull.
+    /// Starts the response to a pull.
     pub const PUSH: Self = Self(0x8021);
     /// One envelope.
     pub const MSG: Self = Self(0x8022);
-    /// Closes the answer to a pull.
+    /// Ends the response to a pull.
     pub const END: Self = Self(0x8023);
-    /// What became of one envelope.
+    /// Acknowledges or rejects one envelope.
     pub const ACK: Self = Self(0x8024);
-    /// Offers envelopes to somebody who may carry them.
+    /// Offers envelopes to a potential carrier.
     pub const HAVE: Self = Self(0x8025);
     /// Asks for offered envelopes.
     pub const WANT: Self = Self(0x8026);
-    /// Keys that let holders forget envelopes.
+    /// Keys that let holders delete envelopes.
     pub const PURGE: Self = Self(0x8027);
 
     /// Every type of this version with its name.
@@ -62,12 +62,12 @@ impl FrameType {
         (Self::PURGE, "Purge"),
     ];
 
-    /// Whether a receiver that does not know this type has to end the link.
+    /// Returns true if a receiver that does not know this type must close the link.
     pub const fn is_critical(self) -> bool {
         self.0 >= 0x8000
     }
 
-    /// The type's name, or `None` for one that this version does not know.
+    /// Returns the type's name, or `None` if it is unknown to this version.
     pub fn name(self) -> Option<&'static str> {
         Self::ALL.into_iter().find(|&(kind, _)| kind == self).map(|(_, name)| name)
     }
@@ -91,40 +91,40 @@ impl fmt::Debug for FrameType {
 /// One frame of a link.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Frame {
-    /// Proves who is at one end.
+    /// Authenticates the sender.
     Auth(Auth),
-    /// Proves who owns which mailbox.
+    /// Proves ownership of the sender's mailboxes.
     Mailboxes(Mailboxes),
-    /// What the sender can do and holds.
+    /// The sender's features and stored state.
     Hello(Hello),
-    /// The end of the link.
+    /// Closes the link.
     Bye(Bye),
-    /// Asks for a sign of life.
+    /// Keepalive request.
     Ping(Ping),
-    /// A sign of life.
+    /// Keepalive response.
     Pong(Pong),
     /// A card of the sender.
     Card(Card),
-    /// Asks for what the receiver would hand over.
+    /// Requests the envelopes that the receiver would hand over.
     Pull,
-    /// Opens the answer to a pull.
+    /// Starts the response to a pull.
     Push(Push),
     /// One envelope.
     Msg(Msg),
-    /// Closes the answer to a pull.
+    /// Ends the response to a pull.
     End,
-    /// What became of one envelope.
+    /// Acknowledges or rejects one envelope.
     Ack(Ack),
-    /// Offers envelopes to somebody who may carry them.
+    /// Offers envelopes to a potential carrier.
     Have(EnvelopeIds),
     /// Asks for offered envelopes.
     Want(EnvelopeIds),
-    /// Lets the receiver forget envelopes.
+    /// Lets the receiver delete envelopes.
     Purge(PurgeKeys),
 }
 
 impl Frame {
-    /// The number under which this frame travels.
+    /// Returns the frame's type number.
     pub const fn frame_type(&self) -> FrameType {
         match self {
             Self::Auth(_) => FrameType::AUTH,
@@ -145,14 +145,14 @@ impl Frame {
         }
     }
 
-    /// `length u32 ‖ type u16 ‖ body`, ready for the byte stream of a link.
+    /// Encodes the frame for a link's byte stream: `length u32 ‖ type u16 ‖ body`.
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Vec::new();
         self.encode_to(&mut out);
         out
     }
 
-    /// Appends what [`Frame::encode`] returns.
+    /// Like [`Frame::encode`], but appends to `out`.
     // req: LNK-13
     pub fn encode_to(&self, out: &mut Vec<u8>) {
         let start = out.len();

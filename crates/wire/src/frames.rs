@@ -1,4 +1,4 @@
-//! What each frame says, in types that cannot hold a wrong length.
+//! Frame payloads, as types that enforce their length limits.
 
 use core::num::NonZeroU16;
 
@@ -13,9 +13,9 @@ use tortalk_model::{
 
 use crate::bounded::{BoundedBytes, LengthError};
 
-/// A card's drawn bytes, 1..=8,128, unchecked but for their length.
+/// An encoded card of 1..=8,128 bytes. Only the length is validated.
 pub type CardBytes = BoundedBytes<1, CARD_BYTES_MAX>;
-/// An envelope's drawn bytes, 1..=67,017, unchecked but for their length.
+/// An encoded envelope of 1..=67,017 bytes. Only the length is validated.
 pub type EnvelopeBytes = BoundedBytes<1, ENVELOPE_BYTES_MAX>;
 /// A stamp, 0..=64 bytes; empty when there is none.
 pub type StampBytes = BoundedBytes<0, STAMP_BYTES_MAX>;
@@ -34,14 +34,14 @@ impl From<[u8; 16]> for StampBytes {
     }
 }
 
-/// Proves who is at one end of a link; the first frame of each side.
+/// Authenticates the sender. The first frame in each direction.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Auth {
-    /// Whom the sender claims to be.
+    /// The sender's claimed identity.
     pub identity: IdentityKey,
-    /// Which of that person's devices.
+    /// The sender's device.
     pub device_id: DeviceId,
-    /// Which start of that node.
+    /// The sending node's current run.
     pub instance_id: InstanceId,
     /// The protocol version in use.
     pub version: u16,
@@ -49,7 +49,7 @@ pub struct Auth {
     pub signature: [u8; 64],
 }
 
-/// Proof that the sender owns one mailbox, good for this link only.
+/// Proof that the sender owns a mailbox, valid only on this link.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MailboxProof {
     /// The mailbox.
@@ -63,10 +63,11 @@ pub struct MailboxProof {
 pub struct Mailboxes(Vec<MailboxProof>);
 
 impl Mailboxes {
-    /// Takes the proofs.
+    /// Wraps the proofs.
     ///
     /// # Errors
-    /// [`LengthError`] (it counts proofs, not bytes) for none or more than 16.
+    ///
+    /// [`LengthError`], counting proofs instead of bytes, if there are none or more than 16.
     pub fn new(proofs: Vec<MailboxProof>) -> Result<Self, LengthError> {
         let found = proofs.len();
         // req: LNK-39
@@ -76,50 +77,50 @@ impl Mailboxes {
         Ok(Self(proofs))
     }
 
-    /// The proofs.
+    /// Returns the proofs.
     pub fn proofs(&self) -> &[MailboxProof] {
         &self.0
     }
 }
 
-/// What the sender can do, holds and takes its clock to be.
+/// The sender's features, stored state and clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hello {
     /// Feature bits.
     pub features: FeatureBytes,
-    /// This life of the sender's database.
+    /// Id of the sender's database.
     pub store_id: StoreId,
     /// The sender's clock.
     pub now: UnixMillis,
-    /// Highest sequence of a card of the receiver that the sender holds; 0 is none.
+    /// Highest sequence of the receiver's cards that the sender has; 0 if none.
     pub your_card_seq: u64,
-    /// Sequence of the sender's own newest card; 0 is none.
+    /// Sequence of the sender's newest card; 0 if none.
     pub my_card_seq: u64,
-    /// Unacknowledged envelopes that the sender accepts.
+    /// Maximum unacknowledged envelopes that the sender accepts.
     pub unacked_max: NonZeroU16,
 }
 
-/// The sender ends the link and sends nothing after this.
+/// Closes the link. The sender sends nothing after it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Bye {
-    /// Why.
+    /// The reason for closing.
     pub reason: ByeReason,
 }
 
-/// Why a link is ended.
+/// The reason for closing a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ByeReason {
     /// None given, or one that this version does not know.
     Unspecified,
-    /// The node stops.
+    /// The node is shutting down.
     Shutdown,
     /// Another link with the same peer is kept.
     Duplicate,
     /// The node no longer wants this peer.
     Policy,
-    /// The link is 24 hours old; dial again.
+    /// The link is 24 hours old; the peer should reconnect.
     Age,
-    /// The receiver broke the protocol.
+    /// The receiver violated the protocol.
     Protocol,
 }
 
@@ -133,29 +134,28 @@ pub struct Ping {
 /// Answers a [`Ping`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pong {
-    /// The number of the ping.
+    /// The nonce of the ping.
     pub nonce: u64,
 }
 
 /// A card of the sender.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Card {
-    /// The card's drawn bytes, not yet verified.
+    /// The encoded card, not yet verified.
     pub card: CardBytes,
 }
 
-/// Opens the answer to a pull.
+/// Starts the response to a pull.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Push {
-    /// Upper bound of the envelopes before the end.
+    /// Upper bound on the number of envelopes in the response.
     pub count: u32,
 }
 
-/// One envelope and what travels beside it.
+/// An envelope with its forwarding metadata.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Msg {
-    /// Binary logarithm of the copies that the receiver may spread, not yet
-    /// clamped.
+    /// Base-2 logarithm of the number of copies that the receiver may spread. Not yet clamped.
     pub ttl: u8,
     /// A contact's stamp.
     pub stamp: StampBytes,
@@ -173,10 +173,11 @@ pub type EnvelopeIds = Entries<EnvelopeId>;
 pub type PurgeKeys = Entries<PurgeKey>;
 
 impl<T> Entries<T> {
-    /// Takes the entries.
+    /// Wraps the entries.
     ///
     /// # Errors
-    /// [`LengthError`] (it counts entries, not bytes) for none or more than 256.
+    ///
+    /// [`LengthError`], counting entries instead of bytes, if there are none or more than 256.
     pub fn new(entries: Vec<T>) -> Result<Self, LengthError> {
         let found = entries.len();
         // req: LNK-39
@@ -186,20 +187,20 @@ impl<T> Entries<T> {
         Ok(Self(entries))
     }
 
-    /// The entries.
+    /// Returns the entries.
     pub fn as_slice(&self) -> &[T] {
         &self.0
     }
 }
 
-/// What became of one envelope.
+/// Acknowledges or rejects one envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Ack {
     /// The envelope's recomputed id.
     pub id: EnvelopeId,
     /// The outcome.
     pub result: AckResult,
-    /// Do not offer it again for so many seconds; 0 is no hint.
+    /// Seconds to wait before offering the envelope again; 0 means no hint.
     pub retry_after_s: u32,
     /// The clock of the acknowledging node.
     pub now: UnixMillis,
@@ -208,29 +209,29 @@ pub struct Ack {
 /// The outcome of handing over an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AckResult {
-    /// It is durable there now.
+    /// The receiver has stored it durably.
     Stored,
-    /// It was durable there before.
+    /// The receiver had already stored it durably.
     Duplicate,
-    /// It was not taken.
+    /// The receiver rejected it.
     Refused(RefusalReason),
 }
 
-/// Why an envelope was not taken.
+/// The reason an envelope was rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RefusalReason {
     /// None given, or one that this version does not know.
     Unspecified,
-    /// Past its expiry in the refuser's clock.
+    /// Expired by the receiver's clock.
     Expired,
-    /// Neither for the refuser nor for anybody it carries for.
+    /// Not addressed to the receiver or to anyone it carries for.
     NotForMe,
-    /// No room for this giver or at all.
+    /// The per-peer or total quota is exhausted.
     Quota,
-    /// The bytes are no envelope.
+    /// The bytes are not a valid envelope.
     Malformed,
-    /// Too much at once.
+    /// The receiver is overloaded.
     Busy,
-    /// It is sealed to a key that the receiver does not hold (any more).
+    /// Sealed to a key that the receiver does not have, or no longer has.
     UnknownKey,
 }

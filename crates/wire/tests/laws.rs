@@ -1,4 +1,4 @@
-//! What holds of every frame, every beacon and every stream of frames.
+//! Property tests for frames, beacons and frame streams.
 
 use std::num::NonZeroU16;
 
@@ -115,7 +115,7 @@ fn frame() -> impl Strategy<Value = Frame> {
     ]
 }
 
-/// What a decoder makes of a stream that comes in these pieces.
+/// Decodes a stream that arrives in these pieces.
 fn read<'a>(pieces: impl IntoIterator<Item = &'a [u8]>) -> Result<Vec<Frame>, FrameError> {
     let (mut decoder, mut frames) = (FrameDecoder::new(), Vec::new());
     for mut piece in pieces {
@@ -133,8 +133,8 @@ proptest! {
         prop_assert_eq!(read([&bytes[..]]), Ok(vec![frame]));
     }
 
-    /// Protobuf has several forms of one message; what was understood once is
-    /// understood in the same way after it was written again.
+    /// Protobuf encodings are not canonical, but anything that decodes must decode to the same
+    /// frame after re-encoding.
     #[test]
     fn what_is_understood_stays_as_it_is(
         frame in frame(),
@@ -173,7 +173,7 @@ proptest! {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
-    /// Every single cut, a byte at a time, and cuts at random.
+    /// Tests every single split point, byte-by-byte input and random splits.
     #[test]
     fn a_stream_of_all_frames_is_the_same_under_every_split(
         frames in prop::collection::vec(frame(), 1..5),

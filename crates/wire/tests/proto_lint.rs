@@ -1,6 +1,5 @@
-//! The rules that `buf lint` would apply to `proto/`, and two of ours: every
-//! field, message and enum says what it is, and every number and byte string
-//! says its unit or length.
+//! Lints `proto/` with the rules of `buf lint` plus two of ours: every field, message and enum is
+//! documented, and every number and byte string documents its unit or length.
 
 use std::path::{Path, PathBuf};
 
@@ -131,7 +130,7 @@ fn lint_file(file: &FileDescriptor, faults: &mut Vec<String>) {
     }
 }
 
-/// A call has a request and a response of its own, named after it.
+/// Checks that each RPC has its own request and response types, named after it.
 fn lint_service(file: &FileDescriptor, service: &ServiceDescriptor, faults: &mut Vec<String>) {
     let name = service.full_name();
     if !is_upper_camel(service.name()) || !service.name().ends_with("Service") {
@@ -191,7 +190,7 @@ fn lint_field(file: &FileDescriptor, field: &FieldDescriptor, faults: &mut Vec<S
     if measured && !words().any(|word| UNITS.contains(&&word[..])) {
         faults.push(format!("{name}: the comment names no unit or length"));
     }
-    // The numbers that a drawn layout has are unsigned and of fixed meaning.
+    // Numbers in the specified layouts are unsigned integers with a fixed meaning.
     if matches!(field.kind(), Kind::Float | Kind::Double | Kind::Sint32 | Kind::Sint64) {
         faults.push(format!("{name}: a kind of number that the protocol does not use"));
     }
@@ -224,7 +223,7 @@ fn lint_enum(file: &FileDescriptor, item: &EnumDescriptor, faults: &mut Vec<Stri
     }
 }
 
-/// The comment directly above the thing at `path`.
+/// Returns the leading comment of the item at `path`.
 fn comment(file: &FileDescriptor, path: &[i32]) -> String {
     let info = file.file_descriptor_proto().source_code_info.as_ref().expect("asked for");
     let location = info.location.iter().find(|location| location.path == path);

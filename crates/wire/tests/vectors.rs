@@ -45,7 +45,7 @@ fn stream_of(vector: &Vector) -> Vec<u8> {
 }
 
 fn run_frames(stream: &[u8]) -> Outcome {
-    // Byte by byte: how the stream is cut must not matter.
+    // Feed byte by byte: the result must not depend on how the stream is split.
     let mut decoder = FrameDecoder::new();
     let mut frames = Vec::new();
     for byte in stream {
@@ -384,7 +384,7 @@ fn broken_framing() -> Vec<Vector> {
     ]
 }
 
-/// Id, requirement, comment, frame type, body, what must be said.
+/// Id, requirement, comment, frame type, body, expected verdict.
 type Case = (&'static str, &'static str, &'static str, u16, Vec<u8>, Verdict);
 
 fn broken_bodies() -> Vec<Vector> {

@@ -1,4 +1,4 @@
-//! Peers without a machine: they have keys and say what the fuzzer wants.
+//! Peers without a state machine: they have keys and send what the fuzzer chooses.
 
 use tortalk_keys::card::{
     Card, CardDraft, ContactPart, MailboxKind, MailboxSigner, SealingKeyEntry,
@@ -16,10 +16,10 @@ use tortalk_wire::{CardBytes, Frame, MailboxProof, Mailboxes};
 
 use super::stage::{DAY, START};
 
-/// What mailbox proofs sign on every link.
+/// The handshake hash that mailbox proofs sign on every link.
 pub(super) const HASH: [u8; 64] = [0x5a; 64];
 
-/// Somebody.
+/// A fuzzer-controlled peer.
 pub(super) struct Puppet {
     pub(super) identity: IdentitySecret,
     pub(super) intro: MailboxSecret,
@@ -56,7 +56,7 @@ impl Puppet {
         }
     }
 
-    /// Proofs for its own mailboxes, or such as hold nowhere.
+    /// Returns proofs for its mailboxes, which are invalid unless `own` is true.
     pub(super) fn proofs(&self, theirs: Role, own: bool) -> Frame {
         let hash = if own { HASH } else { [0; 64] };
         let proof = |secret: &MailboxSecret| MailboxProof {
@@ -78,7 +78,7 @@ impl Puppet {
         };
         let draft = CardDraft {
             device_id,
-            // The highest is ahead of every clock.
+            // The highest value is ahead of every clock.
             seq: START.0 + u64::from(seq) * DAY / 8,
             name: format!("p{}", self.number),
             sealing_keys: vec![SealingKeyEntry {
@@ -108,7 +108,7 @@ impl Puppet {
         invite.to_bytes()
     }
 
-    /// A message with these names in its chain; equal arguments make an equal one.
+    /// Returns a message at this chain position. Equal arguments give an equal message.
     pub(super) fn message(
         &self,
         audience: IdentityKey,

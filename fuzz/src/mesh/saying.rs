@@ -1,4 +1,4 @@
-//! What peers, the user and a relay say on the stage.
+//! Converts fuzzer choices into input from peers, the user and a relay.
 
 use tortalk_keys::link_auth::Role;
 use tortalk_keys::relay_proof::{card_drop, receipt};
@@ -27,7 +27,7 @@ use super::{RelaySaying, Saying, Telling, Wish};
 use crate::wire;
 
 impl Stage {
-    /// The frame that a peer says; `role` is the peer's.
+    /// Builds a peer's frame; `role` is the peer's.
     pub(super) fn frame(&mut self, who: usize, role: Role, what: Saying) -> Option<Frame> {
         Some(match what {
             Saying::Proofs { own } => self.puppets[who].proofs(role, own),
@@ -89,7 +89,7 @@ impl Stage {
         })
     }
 
-    /// What the user wants, of or with one of the puppets.
+    /// Executes a user command that concerns one of the puppets.
     pub(super) fn wish(&mut self, who: usize, what: Wish) {
         let identity = self.puppets[who].key();
         let name = || format!("p{who}");
@@ -131,7 +131,7 @@ impl Stage {
         self.feed(vec![Input::Command(request, command)]);
     }
 
-    /// Who is removed knows the secrets for contacts, so there are others then.
+    /// Removes a contact and rotates the contact secrets, which they know.
     fn remove(&mut self, who: usize) {
         let command = Command::RemoveContact { identity: self.puppets[who].key() };
         self.removals = self.removals.wrapping_add(1);
@@ -239,7 +239,7 @@ impl Stage {
         })
     }
 
-    /// An envelope for us with a message of a puppet in it.
+    /// Returns an envelope for us with a puppet's message.
     fn sealed(
         &mut self,
         body: Telling,
@@ -299,15 +299,14 @@ impl Stage {
         self.puppet(from).message(me, body, name)
     }
 
-    /// The request that the machine's user has sent to somebody.
+    /// Returns the id of the request that the user has sent to a puppet.
     fn requested(&self, of: u8) -> Option<MessageId> {
         let contacts = self.store.contacts().expect("a store that works");
         let key = self.puppet(of).key();
         contacts.iter().find(|contact| contact.identity == key)?.requested
     }
 
-    /// A receipt for something that was written; one that is right counts as
-    /// evidence from now on.
+    /// Returns a receipt for a written message. A correct one counts as evidence from now on.
     fn receipt(&mut self, nth: u8, kind: ReceiptKind, right: bool, from: u8) -> Option<Body> {
         let message_id = self.written_id(nth);
         let stored = self.store.outgoing(&message_id).expect("a store that works")?;
@@ -322,7 +321,7 @@ impl Stage {
         Some(Body::Receipt(vec![ReceiptEntry { message_id, signed_hash, kind }]))
     }
 
-    /// An envelope that is not for us.
+    /// Returns an envelope that is not for us.
     fn foreign(&self, to: u8, days: u8, salt: u8) -> Option<Envelope> {
         let puppet = self.puppet(to);
         let mailbox = match to % 12 / PUPPETS as u8 {
@@ -353,7 +352,7 @@ impl Stage {
         nths.map(|nth| self.any_id(nth)).to_vec()
     }
 
-    /// Of what was handed over, or said.
+    /// Returns the id of an envelope that we or a peer sent.
     fn any_id(&self, nth: u8) -> EnvelopeId {
         let said = usize::from(nth / 2).checked_rem(self.said.len());
         match said.filter(|_| nth % 2 == 1) {

@@ -1,4 +1,4 @@
-//! The machine on its store, and what is known about both.
+//! The state machine on its store, with the expected state of both.
 
 use core::cell::RefCell;
 use core::net::SocketAddr;
@@ -29,11 +29,11 @@ use tortalk_wire::{Frame, Msg};
 use super::puppet::{HASH, Puppet, relay};
 use super::{Happening, Saying, Time};
 
-/// The true time when a run begins.
+/// True time at the start of a run.
 pub(super) const START: UnixMillis = UnixMillis(1_800_000_000_000);
 pub(super) const DAY: u64 = 24 * 3_600_000;
 pub(super) const PUPPETS: usize = 4;
-/// Things that were said and may be said again.
+/// Maximum number of envelopes kept for replay.
 const SAID_MAX: usize = 64;
 
 pub(super) struct Stage {
@@ -44,7 +44,7 @@ pub(super) struct Stage {
     pub(super) puppets: Rc<[Puppet; PUPPETS]>,
     owners: BTreeMap<MailboxKey, usize>,
     links: BTreeMap<LinkId, (usize, Role)>,
-    /// The same as the checks want it.
+    /// The same links, in the form that the checks need.
     peers: BTreeMap<LinkId, usize>,
     next_link: u64,
     pub(super) requests: u64,
@@ -56,11 +56,11 @@ pub(super) struct Stage {
     pub(super) written: BTreeMap<MessageId, IdentityKey>,
     shown: BTreeSet<MessageId>,
     pub(super) received: Vec<MessageId>,
-    /// For what there is a genuine receipt, and from whom.
+    /// Messages with a genuine receipt, and the receipt's sender.
     pub(super) receipted: BTreeSet<(MessageId, IdentityKey)>,
-    /// What the relay has signed for.
+    /// Envelopes that the relay has signed for.
     pub(super) at_relay: BTreeSet<EnvelopeId>,
-    /// Who the relay's connection is wanted by.
+    /// True while the state machine wants a relay connection.
     pub(super) relay_wanted: bool,
     _dir: tempfile::TempDir,
 }
@@ -110,7 +110,8 @@ impl Stage {
         match happening {
             Happening::Link { who, dialled, introduced } => self.link(who, dialled, introduced),
             Happening::Unlink { link } => {
-                // Half of them because the peer sent what is no frame: the driver says so first.
+                // In half of the cases the peer sent an invalid frame, which the driver reports
+                // first.
                 let faulty = link >= 128;
                 if let Some((link, ..)) = self.nth_link(link) {
                     if faulty {
@@ -151,7 +152,7 @@ impl Stage {
         }
     }
 
-    /// What was accepted and what was shown is there still, after a restart too.
+    /// Checks that everything accepted or shown is still stored, even after a restart.
     pub(super) fn end(&mut self) {
         self.wait(Duration::from_secs(3));
         self.restart();
@@ -168,7 +169,7 @@ impl Stage {
         assert!(requests <= REQUESTS_MAX, "{requests} requests");
     }
 
-    /// One transaction: the machine's answers are held to what it writes.
+    /// Runs one transaction, checking the state machine's output against its writes.
     pub(super) fn feed(&mut self, inputs: Vec<Input>) {
         self.store.begin().expect("a store that works");
         let mut all = Ready::default();
@@ -195,7 +196,7 @@ impl Stage {
 
     fn dispatch(&mut self, ready: Ready) {
         for answer in ready.answers {
-            // Nobody but `write` asks for what is queued.
+            // Only `write` causes a queued outcome.
             if let Ok(Outcome::Queued { message_id, .. }) = answer.outcome {
                 let stored = self.store.outgoing(&message_id).expect("a store that works");
                 let contact = stored.expect("a text was accepted and is lost").contact;
@@ -251,8 +252,7 @@ impl Stage {
         }
     }
 
-    /// The machine comes from the store, and nobody is linked. No machine draws the
-    /// randomness of an earlier one.
+    /// Rebuilds the state machine from the store, with no links and with fresh randomness.
     fn restart(&mut self) {
         self.starts += 1;
         self.links.clear();
@@ -262,7 +262,7 @@ impl Stage {
         self.feed(vec![Input::Started]);
     }
 
-    /// Time passes as a driver lets it: at each deadline the machine is asked.
+    /// Advances time as a driver would, ticking the state machine at each deadline.
     fn wait(&mut self, duration: Duration) {
         let until = self.now.mono + duration;
         for _ in 0..32 {
@@ -279,7 +279,7 @@ impl Stage {
 
     fn pass(&mut self, to: MonoMillis) {
         let passed = to.0 - self.now.mono.0;
-        // A machine that wants to be asked again at once is asked a little later.
+        // A deadline of "now" is served slightly later.
         let passed = passed.max(1);
         self.now.mono = MonoMillis(self.now.mono.0 + passed);
         self.now.wall = UnixMillis(self.now.wall.0.saturating_add(passed));
@@ -319,7 +319,7 @@ impl Stage {
         }
     }
 
-    /// A link that is up, with its peer and the peer's role.
+    /// Returns an established link, with its peer and the peer's role.
     fn nth_link(&self, nth: u8) -> Option<(LinkId, usize, Role)> {
         let at = usize::from(nth).checked_rem(self.links.len())?;
         self.links.iter().nth(at).map(|(link, (who, role))| (*link, *who, *role))
@@ -342,7 +342,7 @@ impl Stage {
 
     pub(super) fn handed_id(&self, nth: u8) -> EnvelopeId {
         match usize::from(nth).checked_rem(self.handed.len()) {
-            // The newest are at the front.
+            // Count from the newest.
             Some(at) => self.handed[self.handed.len() - 1 - at],
             None => EnvelopeId::from_bytes([nth; 32]),
         }
@@ -386,7 +386,7 @@ fn machine(keyring: &Arc<Keyring>, store: &Store, starts: u16) -> Mesh {
     Mesh::new(Arc::clone(keyring), config, entropy, store).expect("a store that works")
 }
 
-/// The same in every run; their keys take long to make.
+/// Returns the puppets, which are cached across runs because their keys are slow to generate.
 fn puppets() -> Rc<[Puppet; PUPPETS]> {
     thread_local! {
         static PUPPETS_MADE: Rc<[Puppet; PUPPETS]> = Rc::new([1, 2, 3, 4].map(Puppet::new));
@@ -394,7 +394,7 @@ fn puppets() -> Rc<[Puppet; PUPPETS]> {
     PUPPETS_MADE.with(Rc::clone)
 }
 
-/// After each removal there are other secrets for contacts.
+/// Returns the keyring, whose contact secrets change with each removal.
 pub(super) fn keyring(store_id: StoreId, removals: u8) -> Arc<Keyring> {
     thread_local! {
         static MADE: RefCell<BTreeMap<(StoreId, u8), Arc<Keyring>>> = const {
@@ -426,14 +426,14 @@ fn new_keyring(store_id: StoreId, removals: u8) -> Keyring {
     }
 }
 
-/// A folder in memory, where there is one.
+/// Creates a temporary directory, in memory if possible.
 fn scratch() -> tempfile::TempDir {
     let mut builder = tempfile::Builder::new();
     builder.prefix("tortalk-fuzz-");
     builder.tempdir_in("/dev/shm").or_else(|_| builder.tempdir()).expect("a temporary folder")
 }
 
-/// An empty database; it is made once and copied.
+/// Opens an empty database, copied from a cached template.
 fn open(dir: &std::path::Path) -> Store {
     let make = |at: &std::path::Path| {
         let path = at.join("store.sqlite");

@@ -1,6 +1,5 @@
-//! A relay's store in memory, for simulated relays and for the relay's own tests. It keeps every
-//! promise of a store but the one about the power going off, and never ends up in a program
-//! that people run.
+//! In-memory relay store, for simulated relays and the relay's own tests. It gives every guarantee
+//! of a store except durability across power loss, and is never linked into a shipped binary.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
@@ -16,16 +15,16 @@ use tortalk_relay::store::{
 use tortalk_rpc::EnvelopeBytes;
 use tortalk_sqlite::StoreFault;
 
-/// A store that is gone when the last handle is.
+/// A store that lives until its last handle is dropped.
 #[derive(Debug, Clone)]
 pub struct MemoryBackend {
     state: Arc<Mutex<State>>,
-    /// Held by the one group that is open.
+    /// Write lock, held by the open group.
     turn: Arc<Mutex<()>>,
 }
 
 impl MemoryBackend {
-    /// An empty store.
+    /// Creates an empty store.
     pub fn new(epoch: Epoch) -> Self {
         let state = State::new(epoch);
         Self { state: Arc::new(Mutex::new(state)), turn: Arc::default() }
@@ -71,7 +70,7 @@ struct Kept {
     id: EnvelopeId,
     purge: PurgeHash,
     expires_at: UnixMillis,
-    /// `None` when the bytes are forgotten.
+    /// `None` once the content is deleted.
     bytes: Option<Arc<Vec<u8>>>,
 }
 
@@ -99,7 +98,7 @@ impl State {
     }
 }
 
-/// Changes a copy, which takes the place of the state at the commit.
+/// A transaction on a copy of the state, which replaces the state on commit.
 struct MemoryGroup<'s> {
     state: &'s Mutex<State>,
     staged: State,
@@ -328,6 +327,6 @@ impl Reader for MemoryBackend {
 }
 
 fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
-    // A commit is one assignment, so a panic elsewhere leaves a whole state.
+    // A commit is a single assignment, so the state is consistent even after a panic.
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }

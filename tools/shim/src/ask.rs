@@ -1,9 +1,9 @@
-//! What a client asks, and how it is answered: lines of JSON.
+//! Control requests and responses, as JSON lines.
 
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-/// One request of the client.
+/// A client request.
 #[derive(Debug, Deserialize)]
 #[serde(tag = "do")]
 pub(crate) enum Ask {
@@ -49,7 +49,7 @@ pub(crate) enum Ask {
     Missing { identity: String },
     #[serde(rename = "counters")]
     Counters,
-    /// Something that no version of the annex has, or a newer one.
+    /// A request that is not in the annex, or only in a newer version of it.
     #[serde(other)]
     Unknown,
 }
@@ -71,31 +71,32 @@ impl TryFrom<String> for Hex32 {
     }
 }
 
-/// They are secrets.
+/// Redacted, because the bytes are secret.
 impl core::fmt::Debug for Hex32 {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.write_str("Hex32")
     }
 }
 
-/// Why something was not done.
+/// The reason a request failed.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
-    /// This target has no such thing.
+    /// This target does not support the request.
     Unsupported,
     /// No such person, message or request.
     Unknown,
-    /// Why, for people.
+    /// Refused, with a human-readable reason.
     Refused(String),
 }
 
-/// What is answered.
+/// The result of a request.
 pub(crate) type Answer = Result<Value, Refusal>;
 
-/// The request of a line, with the number that its answer bears.
+/// Parses a line into a request and the id that its response must carry.
 ///
 /// # Errors
-/// The answer to a line that is none.
+///
+/// The response to send if the line is not a valid request.
 pub(crate) fn read(line: &[u8]) -> Result<(u64, Ask), (Value, Refusal)> {
     let refused = |id: Value, why: String| (id, Refusal::Refused(why));
     let mut fields: Map<String, Value> = serde_json::from_slice(line)
@@ -106,7 +107,7 @@ pub(crate) fn read(line: &[u8]) -> Result<(u64, Ask), (Value, Refusal)> {
     Ok((id, ask.map_err(|error| refused(json!(id), error.to_string()))?))
 }
 
-/// The line of an answer, with its newline.
+/// Serialises a response as a newline-terminated line.
 pub(crate) fn line(id: &Value, answer: &Answer) -> Vec<u8> {
     let value = match answer {
         Ok(ok) => json!({"id": id, "ok": ok}),

@@ -10,20 +10,21 @@ use tokio::net::UnixStream;
 use crate::Failure;
 use crate::ask::{self, Answer, Ask, Refusal};
 
-/// The longest line of a client; what it asks is far shorter.
+/// Maximum length of a request line; real requests are far shorter.
 const LINE_BYTES_MAX: u64 = 1024 * 1024;
 
-/// Somebody who does what a client asks.
+/// A handler for control requests.
 pub(crate) trait Target {
-    /// Does it.
+    /// Executes a request.
     async fn answer(&mut self, ask: Ask) -> Answer;
 }
 
-/// Listens at `path`; what an earlier start has left there is replaced. A target does so before
-/// it takes connections, by which its client sees that it is ready.
+/// Listens at `path`, replacing any stale socket. A target calls this before it accepts network
+/// connections, which the client takes as the sign of readiness.
 ///
 /// # Errors
-/// When the system refuses.
+///
+/// If the socket cannot be bound.
 pub(crate) fn listen(path: &Path) -> Result<UnixListener, Failure> {
     let failed = |error| format!("{}: {error}", path.display());
     match std::fs::remove_file(path) {
@@ -35,15 +36,16 @@ pub(crate) fn listen(path: &Path) -> Result<UnixListener, Failure> {
     Ok(listener)
 }
 
-/// Serves clients, one after the other, for as long as it is asked to.
+/// Serves clients one at a time until the future is dropped.
 ///
 /// # Errors
-/// When no client can be accepted any more.
+///
+/// If accepting a connection fails.
 pub(crate) async fn serve(listener: UnixListener, target: &mut impl Target) -> Result<(), Failure> {
     let listener = tokio::net::UnixListener::from_std(listener)?;
     loop {
         let (client, _) = listener.accept().await?;
-        // A client that goes away is followed by the next.
+        // If a client disconnects, serve the next one.
         let _gone = converse(client, target).await;
     }
 }

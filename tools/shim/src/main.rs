@@ -1,6 +1,6 @@
-//! `tortalk-shim`: the node and the relay with a control channel, as spec/annex-targets.md,
-//! section 5, has it. It sets clocks, takes secrets and does what its client says: it is a
-//! target of conformance tests, and no program for people.
+//! `tortalk-shim`: the node and the relay with the control channel of spec/annex-targets.md,
+//! section 5. It sets clocks, accepts secrets and executes its client's commands, so it is a
+//! conformance test target and never meant for end users.
 #![forbid(unsafe_code)]
 
 mod ask;
@@ -52,7 +52,7 @@ struct Relay {
     control: PathBuf,
 }
 
-/// What ended the program, in a line.
+/// A fatal error with a one-line message.
 type Failure = Box<dyn Error + Send + Sync>;
 
 fn main() -> ExitCode {

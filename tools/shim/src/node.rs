@@ -1,4 +1,4 @@
-//! The node as a target.
+//! The node as a conformance target.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,17 +18,18 @@ use crate::Failure;
 use crate::ask::{Answer, Ask, Hex32, Refusal};
 use crate::channel::{self, Target};
 
-/// What a contact is called whose name nobody has said.
+/// Name for a contact that was added without one.
 const NAMELESS: &str = "Added";
 
-/// Runs a node until a signal asks for the end.
+/// Runs a node until it receives a termination signal.
 ///
 /// # Errors
-/// What failed, in a line.
+///
+/// Any fatal error, with a one-line message.
 pub(crate) async fn run(profile: &Path, cards: &Path, control: &Path) -> Result<(), Failure> {
     let mut terminate = signal(SignalKind::terminate())?;
     let mut interrupt = signal(SignalKind::interrupt())?;
-    // It is there when the node takes its first connection.
+    // The socket must exist before the node accepts its first connection.
     let listener = channel::listen(control)?;
     let places = Places { profile: profile.to_owned(), cards: cards.to_owned() };
     let fresh = !profile::exists(profile);
@@ -46,14 +47,14 @@ pub(crate) async fn run(profile: &Path, cards: &Path, control: &Path) -> Result<
     Ok(person.node.stop().await?)
 }
 
-/// Where things are.
+/// The profile and card directories.
 struct Places {
     profile: PathBuf,
     cards: PathBuf,
 }
 
 impl Places {
-    /// Makes a profile, with whom it accepts and blocks.
+    /// Creates a profile with its accepted and blocked contacts.
     async fn make(&self, person: Option<&PersonSeeds>) -> Result<(), Failure> {
         let cost = Argon2Cost::DEFAULT;
         let new = NewProfile { dir: &self.profile, name: "Target", passphrase: None, cost, person };
@@ -66,8 +67,8 @@ impl Places {
         met
     }
 
-    /// Those who are to be blocked come first: a node that blocks somebody owes each of its
-    /// contacts a new card.
+    /// Adds the contacts, blocked ones first, because blocking obliges a node to send a new card to
+    /// every contact.
     async fn meet(&self, handle: &Handle) -> Result<(), Failure> {
         let blocked = fs::read_to_string(self.cards.join("blocked.txt"))?;
         let mut cards = Vec::new();
@@ -75,7 +76,7 @@ impl Places {
             let path = entry?.path();
             if path.extension().is_some_and(|end| end == "card") {
                 let card = fs::read_to_string(&path)?;
-                // The identity stands behind the format and the kind.
+                // The identity key follows the format and kind bytes.
                 let bytes = BASE64.decode(card.trim().as_bytes())?;
                 let who = HEXLOWER.encode(bytes.get(2..34).ok_or("not a valid card")?);
                 let is_blocked = blocked.lines().any(|line| line == who);
@@ -113,18 +114,18 @@ impl Places {
     }
 }
 
-/// The time before there is a node.
+/// Returns the system time, for use before the node exists.
 fn now() -> UnixMillis {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     UnixMillis(since.map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(u64::MAX)))
 }
 
-/// A node and the person who uses it, in one.
+/// A node together with its simulated user.
 struct Person {
     places: Places,
     clock: Clock,
     node: Node,
-    /// It was made at this start, and has done nothing yet.
+    /// True if the profile was created at this start and is still unused.
     fresh: bool,
 }
 
@@ -199,7 +200,7 @@ impl Target for Person {
 }
 
 impl Person {
-    /// Another person from now on, with nothing of the one before.
+    /// Replaces the profile with a new identity, keeping nothing of the old one.
     async fn become_another(&mut self, seeds: &[Hex32; 4]) -> Answer {
         if !self.fresh {
             return Err(Refusal::Refused(
@@ -233,8 +234,8 @@ impl Person {
         }
     }
 
-    /// Answers when everything is done that became due: each request brings the node up to
-    /// the moment first, and behind the first of them its keys are looked at.
+    /// Returns once all due work is done. Each request first brings the node up to the current
+    /// time, and the node checks its keys after the first one.
     async fn caught_up(&self) -> Answer {
         self.status().await?;
         self.status().await?;
@@ -257,7 +258,7 @@ impl Person {
         else {
             return Err(Refusal::Unsupported);
         };
-        // What came has no such state.
+        // Incoming messages have no delivery state.
         let state = message.state.ok_or(Refusal::Unknown)?;
         Ok(json!({"state": state, "handed": message.peers.unwrap_or(0)}))
     }
@@ -295,7 +296,7 @@ impl Person {
     }
 }
 
-/// Of base64.
+/// Converts base64 to hex.
 fn hex(base64: &str) -> Result<String, Refusal> {
     let bytes = BASE64.decode(base64.as_bytes());
     let bytes = bytes.map_err(|error| Refusal::Refused(error.to_string()))?;

@@ -1,4 +1,4 @@
-//! The relay as a target.
+//! The relay as a conformance target.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -13,7 +13,7 @@ use crate::Failure;
 use crate::ask::{Answer, Ask, Refusal};
 use crate::channel::{self, Target};
 
-/// What its clocks are apart from those of the system, ms.
+/// Offsets of the relay's clocks from the system's, in ms.
 #[derive(Debug, Clone, Copy, Default)]
 struct Shift {
     wall: i64,
@@ -26,10 +26,11 @@ struct Served {
     shift: Arc<Mutex<Shift>>,
 }
 
-/// Serves until a signal asks for the end.
+/// Serves until it receives a termination signal.
 ///
 /// # Errors
-/// What failed, in a line.
+///
+/// Any fatal error, with a one-line message.
 pub(crate) fn run(options: &Run, control: &Path) -> Result<(), Failure> {
     let shift = Arc::new(Mutex::new(Shift::default()));
     let (system, moved) = (Clock::system(), Arc::clone(&shift));

@@ -1,5 +1,5 @@
-//! What used to lie still for minutes although both people were online, with real processes,
-//! a real relay and clocks that are set: it goes on at once.
+//! Regression tests for deliveries that stalled for minutes although both users were online. They
+//! use real processes, a real relay and adjusted clocks, and expect delivery to resume immediately.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 use std::fs;
@@ -16,11 +16,11 @@ use tortalk_relay::env::OsEntropy;
 use tortalk_relay::key_file;
 use tortalk_relay::store::sqlite::SqliteBackend;
 
-/// Far more than it takes on a busy machine, and far less than it took.
+/// Far longer than delivery takes on a busy host, and far shorter than the stalls.
 const PATIENCE: Duration = Duration::from_secs(60);
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
-/// A node or a relay that runs, and its control channel.
+/// A running node or relay with its control channel.
 struct Target {
     child: Child,
     control: BufReader<UnixStream>,
@@ -52,7 +52,7 @@ impl Target {
         texts.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
 
-    /// Ends it in order.
+    /// Shuts it down gracefully.
     fn stop(mut self) {
         let pid = rustix::process::Pid::from_child(&self.child);
         rustix::process::kill_process(pid, rustix::process::Signal::TERM).unwrap();
@@ -62,13 +62,13 @@ impl Target {
 
 impl Drop for Target {
     fn drop(&mut self) {
-        // One that was stopped is not there any more.
+        // It may have been stopped already.
         let _gone = self.child.kill();
         let _waited = self.child.wait();
     }
 }
 
-/// Waits for something.
+/// Polls until the closure returns a value.
 #[track_caller]
 fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + PATIENCE;
@@ -81,7 +81,7 @@ fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     }
 }
 
-/// A folder with a relay and two people who know each other by it alone.
+/// A directory with a relay and two users who can reach each other only through it.
 struct Place {
     dir: TempDir,
     port: u16,
@@ -123,7 +123,7 @@ impl Place {
         Target::start("node", &dir.join("control.sock"), &options)
     }
 
-    /// Both, and who they are, once each knows by which relay the other is reached.
+    /// Returns both users with their identities, once each knows the other's relay.
     fn people(&self) -> [(Target, String); 2] {
         let mut people = ["alice", "bob"].map(|name| {
             let mut person = self.person(name);

@@ -1,5 +1,5 @@
-//! What a device says has to stand in its own store (GSP-01). Held after every
-//! input, with its writes applied and no later ones.
+//! Checks that a device's output is backed by its own store (GSP-01). They run after every input,
+//! with that input's writes applied and no later ones.
 
 use std::collections::BTreeMap;
 
@@ -14,12 +14,13 @@ use tortalk_wire::{AckResult, Frame};
 use crate::device::{Owners, works};
 use crate::violation::{Broken, Holds, Invariant};
 
-/// Holds one step of a machine to its store, whoever drives it: what is said is
-/// borne out, what is spread may be, and what is carried is within its quotas.
-/// `owners` says whose each mailbox is, `peers` who is at the end of each link.
+/// Checks one state machine step against its store, for any driver: output is backed by the store,
+/// gossip is permitted, and carried envelopes are within quota. `owners` maps mailboxes to devices,
+/// and `peers` maps links to devices.
 ///
 /// # Errors
-/// What did not hold, and how it showed.
+///
+/// The violated invariant and a description.
 pub fn step_holds(
     ready: &Ready,
     store: &Store,
@@ -32,7 +33,7 @@ pub fn step_holds(
         .map_err(|broken| (broken.invariant, broken.seen))
 }
 
-/// Whether everything that is to be sent, answered and shown is borne out.
+/// Checks that all frames, responses and events are backed by the store.
 pub(crate) fn borne_out(ready: &Ready, store: &Store) -> Holds {
     for action in &ready.links {
         if let LinkAction::Send(_, frame) = action {
@@ -47,8 +48,8 @@ pub(crate) fn borne_out(ready: &Ready, store: &Store) -> Holds {
     ready.events.iter().try_for_each(|event| event_holds(event, ready, store))
 }
 
-/// Whether what goes to somebody who is not its recipient is spread as it has to
-/// be: never at ttl 0, and with one less than what is kept.
+/// Checks envelopes forwarded to a peer other than the recipient: the stored TTL is not 0, and the
+/// sent TTL is one lower.
 // req: CAR-03, CAR-04
 pub(crate) fn spread_holds(
     ready: &Ready,
@@ -59,7 +60,7 @@ pub(crate) fn spread_holds(
     for action in &ready.links {
         let LinkAction::Send(link, Frame::Msg(msg)) = action else { continue };
         let Ok(envelope) = Envelope::parse(msg.envelope.as_slice().to_vec()) else { continue };
-        // On a link whose end the machine has not heard of yet it reaches nobody.
+        // A link whose peer the state machine does not know yet reaches no one.
         let Some(peer) = peers.get(link) else { continue };
         if owners.get(&envelope.header().mailbox) == Some(peer) {
             continue;
@@ -74,7 +75,7 @@ pub(crate) fn spread_holds(
     Ok(())
 }
 
-/// Whether what is carried stays within its quotas.
+/// Checks that carried envelopes are within their quotas.
 // req: CAR-22
 pub(crate) fn carried_is_bounded(store: &Store) -> Holds {
     let carried = store.carried().map_err(|e| works(&e))?;
@@ -136,7 +137,7 @@ fn event_holds(event: &Event, ready: &Ready, store: &Store) -> Holds {
             that(stored.as_ref() == Some(&**message), "a message was shown but not stored")
         }
         Event::StateChanged { message_id, .. } => {
-            // Of several changes in one step the last is what stands.
+            // If the state changes several times in one step, only the last is stored.
             let last = ready.events.iter().rev().find_map(|event| match event {
                 Event::StateChanged { message_id: id, state, .. } if id == message_id => {
                     Some(*state)

@@ -34,7 +34,7 @@ use driver::{DISK_FULL, Judge, SimDriver};
 pub(crate) use outbox::Round;
 use outbox::SimResponder;
 
-/// Whether commits succeed.
+/// Disk state, which determines whether commits succeed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Disk {
     Works,
@@ -55,23 +55,23 @@ pub(crate) struct Device {
     running: Option<Engine<SimDriver>>,
     pub(crate) clock: Clock,
     pub(crate) place: Option<usize>,
-    /// How often it was given another address.
+    /// Number of times its address has changed.
     pub(crate) lease: u8,
     pub(crate) disk: Disk,
     pub(crate) liar: Option<Liar>,
-    /// Nothing on it goes on.
+    /// True while the device is suspended.
     pub(crate) asleep: bool,
-    /// Envelopes that come on links are taken and never dealt with.
+    /// True if envelopes received on links are silently dropped.
     pub(crate) swallows: bool,
-    /// A look at the inbox is due already.
+    /// True if inbox processing is already scheduled.
     pub(crate) woken: bool,
-    /// The earliest deadline that is in the queue.
+    /// The earliest deadline in the event queue.
     pub(crate) deadline: Moment,
-    /// Where the process ends at its next commit, and how long it is gone then.
+    /// Pending crash: the point in the next commit at which it happens, and the downtime.
     pub(crate) crash: Option<(CrashPoint, u64)>,
-    /// Links that are up, by the instance at their other end.
+    /// Established links, by remote instance.
     pub(crate) linked: BTreeMap<InstanceId, u32>,
-    /// Who is at the other end of each link that is up.
+    /// The remote device of each established link.
     pub(crate) peers: BTreeMap<LinkId, usize>,
     pub(crate) dice: Dice,
     key_files: Arc<MemoryKeyStore>,
@@ -86,21 +86,21 @@ pub(crate) struct Device {
     read_receipts: bool,
     relays: Vec<RelayAddress>,
     tor: bool,
-    /// Who may open its onion service.
+    /// Clients authorised to connect to its onion service.
     pub(crate) access: Access,
 }
 
-/// What the user asked for, as far as the answer matters.
+/// The part of a user command that is needed to handle its response.
 #[derive(Debug, Clone)]
 pub(crate) enum Asked {
-    /// A text to somebody.
+    /// A text message.
     Text { to: usize, text: String },
-    /// Anything else.
+    /// Any other command.
     Other,
 }
 
 impl Device {
-    /// Makes a profile. Nothing runs yet.
+    /// Creates a profile without starting the device.
     pub(crate) fn new(
         index: usize,
         seed: u64,
@@ -161,14 +161,14 @@ impl Device {
         self.keyring.identity.public()
     }
 
-    /// From when and until when its newest sealing key is valid.
+    /// Returns the validity period of its newest sealing key.
     pub(crate) fn newest_key(&self) -> Option<(UnixMillis, UnixMillis)> {
         let mut keys = self.keyring.sealing.iter().rev();
         let newest = keys.find(|key| key.published == Published::ToContacts)?;
         Some((newest.not_before, newest.not_after))
     }
 
-    /// The mailboxes by which it is known.
+    /// Returns its mailbox keys.
     pub(crate) fn mailboxes(&self) -> [MailboxKey; 2] {
         [self.keyring.intro_mailbox.public(), self.keyring.contact_mailbox.public()]
     }
@@ -177,17 +177,17 @@ impl Device {
         self.clock.now(at)
     }
 
-    /// The network that it is in, while it is awake.
+    /// Returns its network, if it is in one and awake.
     pub(crate) fn network(&self) -> Option<usize> {
         self.place.filter(|_| !self.asleep)
     }
 
-    /// Where it is reached, while it is somewhere.
+    /// Returns its address, if it is in a network.
     pub(crate) fn address(&self) -> Option<SocketAddr> {
         self.network().map(|place| address_of(self.index, place, self.lease))
     }
 
-    /// Who it is on links.
+    /// Returns its identity for link handshakes.
     pub(crate) fn link_self(&self) -> Option<LinkSelf> {
         Some(LinkSelf {
             identity: Arc::clone(&self.keyring.identity),
@@ -196,7 +196,7 @@ impl Device {
         })
     }
 
-    /// Starts the process: store and machine come from the disk.
+    /// Starts the process, loading the store and the state machine from disk.
     pub(crate) fn start(&mut self, at: Moment) -> Result<(), Broken> {
         let store = self.open_store()?;
         let keys = KeySet::open(self.key_files.clone(), None).map_err(|e| works(&e))?;
@@ -231,13 +231,13 @@ impl Device {
         Ok(())
     }
 
-    /// What is on the disk. Its process has to be off.
+    /// Opens the store on disk. The process must be stopped.
     pub(crate) fn open_store(&mut self) -> Result<Store, Broken> {
         let entropy = Box::new(Dice::new(self.dice.next()));
         Store::open(&self.path, self.key.clone(), entropy).map_err(|e| works(&e))
     }
 
-    /// Ends the process. What was not committed is gone, and what came in too.
+    /// Stops the process, losing uncommitted writes and pending input.
     pub(crate) fn stop(&mut self) {
         self.running = None;
         self.asleep = false;
@@ -246,7 +246,7 @@ impl Device {
         self.crash = None;
     }
 
-    /// What the machine is told when this device has a network again.
+    /// Returns the inputs for the state machine when this device regains a network.
     pub(crate) fn tor_is_back(&self) -> Vec<Input> {
         let own = Input::OnionUp(onions::service_of(self.index));
         if self.tor { vec![own, Input::Tor { works: true }] } else { Vec::new() }
@@ -351,21 +351,21 @@ fn drain(engine: &mut Engine<SimDriver>) -> Result<(), Broken> {
     }
 }
 
-/// Whose mailbox each is.
+/// Map from mailbox to owning device.
 pub(crate) type Owners = BTreeMap<MailboxKey, usize>;
 
 pub(crate) fn works(error: &(impl core::error::Error + ?Sized)) -> Broken {
     Broken::new(Invariant::Works, error.to_string())
 }
 
-/// Each device has an address of its own at each place, and another with each lease.
+/// Returns an address that is unique to the device, network and lease.
 fn address_of(device: usize, place: usize, lease: u8) -> SocketAddr {
     let [_, _, high, low] = u32::try_from(device).unwrap_or(0).to_be_bytes();
     let place = u8::try_from(place).unwrap_or(0);
     SocketAddr::from(([10 + lease % 100, place, high, low], 4000))
 }
 
-/// Whose address this is or was.
+/// Returns the device that has or had this address.
 pub(crate) fn who_is_at(address: SocketAddr) -> Option<usize> {
     match address {
         SocketAddr::V4(address) => {

@@ -1,32 +1,32 @@
-//! Every random choice of a simulation, from one number.
+//! Seeded random number generator, the source of every random choice in a simulation.
 
 use core::ops::RangeInclusive;
 
 use tortalk_model::entropy::Entropy;
 
-/// A generator that depends on its seed alone (SplitMix64).
+/// A deterministic generator (SplitMix64).
 ///
-/// It is fast and even, and nothing made with it is secret: the keys of
-/// simulated people are drawn from it too.
+/// It is fast and uniform, but nothing derived from it is secret, including the keys of simulated
+/// users.
 #[derive(Debug, Clone)]
 pub struct Dice {
     state: u64,
 }
 
 impl Dice {
-    /// A generator from a seed.
+    /// Creates a generator from a seed.
     pub const fn new(seed: u64) -> Self {
         Self { state: seed }
     }
 
-    /// A generator of its own for one purpose: what is drawn from it changes
-    /// nothing of what is drawn from others.
+    /// Creates an independent generator for one purpose, so that sampling from it does not affect
+    /// the others.
     pub fn branch(seed: u64, purpose: u64) -> Self {
         let mut dice = Self::new(seed ^ purpose.wrapping_mul(0xD6E8_FEB8_6659_FD93));
         Self::new(dice.next())
     }
 
-    /// 64 even bits.
+    /// Returns 64 uniform bits.
     pub const fn next(&mut self) -> u64 {
         self.state = self.state.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut z = self.state;
@@ -35,34 +35,34 @@ impl Dice {
         z ^ (z >> 31)
     }
 
-    /// A number below `bound`; 0 when `bound` is 0.
+    /// Returns a number below `bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         let wide = u128::from(self.next()) * u128::from(bound);
         u64::try_from(wide >> 64).expect("a product of 64 bits each, shifted by 64")
     }
 
-    /// An index into something with `len` entries; 0 when it has none.
+    /// Returns an index below `len`, or 0 if `len` is 0.
     pub fn index(&mut self, len: usize) -> usize {
         usize::try_from(self.below(len as u64)).expect("below a usize")
     }
 
-    /// A number in a range, ends included.
+    /// Returns a number in an inclusive range.
     pub fn between(&mut self, range: RangeInclusive<u64>) -> u64 {
         let (low, high) = range.into_inner();
         low + self.below((high - low).saturating_add(1))
     }
 
-    /// True in `of_thousand` cases of a thousand.
+    /// Returns true with probability `of_thousand` / 1000.
     pub fn chance(&mut self, of_thousand: u64) -> bool {
         self.below(1000) < of_thousand
     }
 
-    /// One of several; there is one at least.
+    /// Returns a random element of a non-empty slice.
     pub fn pick<'a, T>(&mut self, from: &'a [T]) -> &'a T {
         &from[self.index(from.len())]
     }
 
-    /// Puts things into a random order.
+    /// Shuffles a slice.
     pub fn shuffle<T>(&mut self, things: &mut [T]) {
         for end in (1..things.len()).rev() {
             let other = self.index(end + 1);

@@ -1,4 +1,4 @@
-//! What is true: every message and envelope of a simulation, seen from above.
+//! Ground truth: a global record of every message and envelope in a simulation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,23 +11,22 @@ use crate::time::Moment;
 use crate::violation::{Broken, Holds, Invariant};
 use crate::waits::Still;
 
-/// Everything that was written, sealed, handed over and shown.
+/// Record of everything that was written, sealed, forwarded and displayed.
 #[derive(Debug, Default)]
 pub(crate) struct Ledger {
     pub(crate) messages: BTreeMap<MessageId, MessageFate>,
-    /// In the order in which they were written.
+    /// Message ids, in the order written.
     pub(crate) order: Vec<MessageId>,
     pub(crate) envelopes: BTreeMap<EnvelopeId, EnvelopeFate>,
-    /// The largest ttl that each device was handed an envelope with, where it is
-    /// not for it.
+    /// The highest TTL with which each device received an envelope addressed to another.
     granted: BTreeMap<(EnvelopeId, usize), u8>,
-    /// Who sealed each envelope.
+    /// The device that sealed each envelope.
     origins: BTreeMap<EnvelopeId, usize>,
-    /// What was shown besides texts, and to whom.
+    /// Displayed messages other than texts, with the device that displayed them.
     shown_besides: BTreeSet<(usize, MessageId)>,
 }
 
-/// One message of a person.
+/// The history of one user message.
 #[derive(Debug)]
 pub(crate) struct MessageFate {
     pub(crate) number: usize,
@@ -35,52 +34,52 @@ pub(crate) struct MessageFate {
     pub(crate) to: usize,
     pub(crate) text: String,
     pub(crate) written: Moment,
-    /// The user was told that it is queued.
+    /// True once the user was told that it is queued.
     pub(crate) accepted: bool,
-    /// The recipient's store has it since.
+    /// Time at which the recipient stored it.
     pub(crate) stored: Option<Moment>,
-    /// The recipient's store had it, and was replaced by an older one.
+    /// True if the recipient stored it and then restored an older store.
     pub(crate) lost: bool,
-    /// The envelopes that its sender has put it into.
+    /// Envelopes the sender has sealed it in.
     pub(crate) sealed: BTreeSet<EnvelopeId>,
-    /// How long it lay still.
+    /// Tracks how long it stalled.
     pub(crate) still: Still,
-    /// How often it was shown to the recipient.
+    /// Number of times it was displayed to the recipient.
     pub(crate) shown: u32,
-    /// Its newest state at the sender.
+    /// Its latest state at the sender.
     pub(crate) state: DeliveryState,
-    /// Devices that committed an envelope with it, the sender's not counted.
+    /// Devices other than the sender that committed an envelope containing it.
     pub(crate) holders: BTreeSet<usize>,
-    /// Times that an envelope with it, or with its receipt, was sent on a link.
+    /// Number of times an envelope with it, or with its receipt, was sent on a link.
     pub(crate) copies: u64,
-    /// Bytes of those.
+    /// Total size of those copies.
     pub(crate) bytes: u64,
 }
 
-/// One envelope.
+/// The history of one envelope.
 #[derive(Debug)]
 pub(crate) struct EnvelopeFate {
     pub(crate) number: usize,
-    /// What is inside, where it is a message.
+    /// The message it contains, if any.
     pub(crate) message: Option<MessageId>,
-    /// By the clock of whoever sealed it; the latest that was seen.
+    /// The latest expiry seen, by the sealing device's clock.
     pub(crate) expires_at: UnixMillis,
-    /// Devices that have committed something about it: held it or dealt with it.
+    /// Devices that committed a write for it, by storing or processing it.
     pub(crate) committed: BTreeSet<usize>,
 }
 
 impl Ledger {
-    /// A name for a message in traces.
+    /// Returns a message's short name for traces.
     pub(crate) fn message_name(&self, id: &MessageId) -> String {
         self.messages.get(id).map_or_else(|| "m?".to_owned(), |fate| format!("m{}", fate.number))
     }
 
-    /// A name for an envelope in traces.
+    /// Returns an envelope's short name for traces.
     pub(crate) fn envelope_name(&self, id: &EnvelopeId) -> String {
         self.envelopes.get(id).map_or_else(|| "e?".to_owned(), |fate| format!("e{}", fate.number))
     }
 
-    /// A device has committed these writes.
+    /// Records writes that a device committed.
     pub(crate) fn committed(
         &mut self,
         device: usize,
@@ -172,9 +171,9 @@ impl Ledger {
         }
     }
 
-    /// A message was shown to its recipient.
+    /// Records that a message was displayed to its recipient.
     pub(crate) fn shown(&mut self, device: usize, id: MessageId, text: Option<&str>) -> Holds {
-        // What comes with a request is no text of a conversation.
+        // The text attached to a request is not part of a conversation.
         let Some(text) = text else {
             let first = self.shown_besides.insert((device, id));
             let twice = Broken::new(Invariant::OnceOnly, "a request was shown twice");
@@ -197,7 +196,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// A message's state was shown to its sender.
+    /// Records that a message's state was displayed to its sender.
     pub(crate) fn state_shown(&mut self, id: &MessageId, state: DeliveryState) -> Holds {
         let Some(fate) = self.messages.get_mut(id) else { return Ok(()) };
         fate.state = state;
@@ -209,8 +208,8 @@ impl Ledger {
         Ok(())
     }
 
-    /// A device has an older store now: what it had of others since is gone, and is
-    /// new to its user when it comes again.
+    /// Records that a device restored an older store. Messages received since the backup are lost,
+    /// and count as new if they arrive again.
     pub(crate) fn put_back(&mut self, device: usize, has: impl Fn(&MessageId) -> bool) {
         for (id, fate) in &mut self.messages {
             if fate.to == device && fate.stored.is_some() && !has(id) {
@@ -220,7 +219,7 @@ impl Ledger {
         self.shown_besides.retain(|(shown_to, _)| *shown_to != device);
     }
 
-    /// A device noted that a peer has stored an envelope.
+    /// Checks a device's record that a peer has stored an envelope.
     pub(crate) fn handed(&self, peer: usize, id: &EnvelopeId) -> Holds {
         let committed = self.envelopes.get(id).is_some_and(|fate| fate.committed.contains(&peer));
         if committed {
@@ -233,15 +232,15 @@ impl Ledger {
         Err(Broken::new(Invariant::Evidence, seen))
     }
 
-    /// An envelope goes to somebody who is not its recipient. Whoever was handed
-    /// it with a ttl may hand it on with less, and nobody with more.
+    /// Checks an envelope forwarded to a peer other than its recipient: it must be sent with a
+    /// lower TTL than it was received with.
     // req: CAR-03, CAR-04
     pub(crate) fn spread(&mut self, from: Giver, to: usize, id: &EnvelopeId, ttl: u8) -> Holds {
         let granted = self.granted.get(&(*id, from.device)).copied();
         let known = self.granted.entry((*id, to)).or_default();
         *known = (*known).max(ttl.min(TTL_MAX));
         match granted {
-            // Some bring an origin its own.
+            // Some peers send an envelope back to its origin.
             _ if self.origins.get(id) == Some(&from.device) => Ok(()),
             Some(granted) if from.honest && ttl >= granted => {
                 let name = self.envelope_name(id);
@@ -252,7 +251,7 @@ impl Ledger {
         }
     }
 
-    /// An envelope of so many bytes goes over a link.
+    /// Records that an envelope of `bytes` bytes was sent on a link.
     pub(crate) fn sent(&mut self, id: &EnvelopeId, bytes: usize) {
         let message = self.envelopes.get(id).and_then(|fate| fate.message);
         if let Some(fate) = message.and_then(|id| self.messages.get_mut(&id)) {
@@ -261,7 +260,7 @@ impl Ledger {
         }
     }
 
-    /// Messages that somebody waits for.
+    /// Returns the messages that the recipient has not stored and the sender has not given up.
     pub(crate) fn waiting(&self) -> Vec<MessageId> {
         let waiting = self.order.iter().filter(|id| {
             let fate = self.messages.get(id);
@@ -270,7 +269,7 @@ impl Ledger {
         waiting.copied().collect()
     }
 
-    /// Messages that are neither delivered nor given up.
+    /// Returns the messages that are neither delivered nor given up.
     pub(crate) fn undelivered(&self) -> impl Iterator<Item = (&MessageId, &MessageFate)> {
         self.order.iter().filter_map(|id| Some((id, self.messages.get(id)?))).filter(|(_, fate)| {
             !(fate.state.is_final() && (fate.stored.is_some() || fate.is_given_up()))
@@ -278,7 +277,7 @@ impl Ledger {
     }
 }
 
-/// Who hands an envelope on.
+/// A device that forwards an envelope.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Giver {
     pub(crate) device: usize,
@@ -286,7 +285,7 @@ pub(crate) struct Giver {
 }
 
 impl MessageFate {
-    /// Whether the sender knows that it may not have arrived.
+    /// Returns true if the sender knows that it may not have arrived.
     pub(crate) const fn is_given_up(&self) -> bool {
         matches!(self.state, DeliveryState::Cancelled | DeliveryState::NotConfirmed)
     }

@@ -1,5 +1,5 @@
-//! Devices that lie about what they carry. Their machine is the real one; what
-//! it writes and says is changed on its way out.
+//! Byzantine carriers. They run the real state machine, but its writes and frames are tampered with
+//! on the way out.
 
 use std::collections::VecDeque;
 
@@ -15,23 +15,23 @@ use crate::dice::Dice;
 use crate::plan::Lie;
 use crate::time::DAY;
 
-/// What a replaying device keeps to say again.
+/// Number of messages a replaying device keeps for replay.
 const KEPT: usize = 16;
-/// Envelopes of its own making that a device hands over on a new link.
+/// Range for the number of junk envelopes sent on a new link.
 const JUNK: (u64, u64) = (1, 40);
-/// Now and then so many, which is more than one giver's part of a carry store.
+/// Size of an occasional flood, which exceeds one peer's share of a carry store.
 const FLOOD: u64 = 700;
-/// Whoever is closed on for it dials again: this is enough of it.
+/// Limit on links that get junk, because a device that is disconnected for it redials.
 const GREETINGS_MAX: u32 = 60;
 const TWISTS_MAX: u32 = 600;
 
-/// How a device lies, and what it needs for that.
+/// A device's Byzantine behaviour and its state.
 pub(crate) struct Liar {
     pub(crate) lie: Lie,
     said: VecDeque<Msg>,
-    /// New links on which there is junk still.
+    /// Remaining new links on which to send junk.
     greetings: u32,
-    /// What is said otherwise than it should be still.
+    /// Remaining frames to tamper with.
     twists: u32,
     dice: Dice,
 }
@@ -41,12 +41,12 @@ impl Liar {
         Self { lie, said: VecDeque::new(), greetings: GREETINGS_MAX, twists: TWISTS_MAX, dice }
     }
 
-    /// Whether a write of its machine never reaches its store.
+    /// Returns true if this write is dropped instead of stored.
     pub(crate) fn drops(&self, write: &Write) -> bool {
         self.lie == Lie::Forgets && is_carrying(write)
     }
 
-    /// What it does instead of what its machine wants.
+    /// Returns the link actions to perform in place of the state machine's.
     pub(crate) fn twist(&mut self, actions: Vec<LinkAction>, store: &Store) -> Vec<LinkAction> {
         let mut twisted = Vec::new();
         for action in actions {
@@ -73,7 +73,7 @@ impl Liar {
         twisted
     }
 
-    /// What it says unasked on a new link with somebody who has these mailboxes.
+    /// Returns unsolicited junk for a new link with a peer that owns these mailboxes.
     pub(crate) fn greet(&mut self, link: LinkId, mailboxes: &[MailboxKey]) -> Vec<LinkAction> {
         if self.lie != Lie::Junk || self.greetings == 0 {
             return Vec::new();
@@ -107,7 +107,7 @@ impl Liar {
         }
     }
 
-    /// A well-formed envelope with nothing in it that opens.
+    /// Returns a well-formed envelope that cannot be opened.
     fn junk(&mut self, mailboxes: &[MailboxKey]) -> Option<Msg> {
         let dice = &mut self.dice;
         let known = !mailboxes.is_empty() && dice.chance(500);
@@ -131,7 +131,7 @@ impl Liar {
     }
 }
 
-/// Whether a write keeps something for others.
+/// Returns true if a write stores an envelope carried for others.
 pub(crate) fn is_carrying(write: &Write) -> bool {
     matches!(write, Write::PutEnvelope(held) if held.purpose == Purpose::Carried)
 }

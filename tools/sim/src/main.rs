@@ -1,6 +1,7 @@
-//! `tortalk-sim`: runs simulations and says what did not hold.
+//! `tortalk-sim`: runs simulations and reports violated invariants. It is a development tool and is
+//! never shipped.
 //!
-//! Exit codes: 0 everything held, 1 something did not, 2 wrong usage.
+//! Exit codes: 0 no violation, 1 violation, 2 usage error.
 #![forbid(unsafe_code)]
 
 mod table;
@@ -20,7 +21,7 @@ use tortalk_sim::{Keep, Outcome, Plan, measured, shrink, swarm};
 #[command(
     name = "tortalk-sim",
     about = "Simulate many nodes on the real engine, in virtual time",
-    // A script that adds its own options to ours means those.
+    // Options that a script appends override ours.
     args_override_self = true
 )]
 struct Arguments {
@@ -62,7 +63,7 @@ fn main() -> ExitCode {
     if held { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Runs one seed, with its trace if that is wanted; whether everything held.
+/// Runs one seed, printing its trace if requested. Returns true if no invariant was violated.
 fn one(seed: u64, arguments: &Arguments) -> bool {
     let plan = match arguments.waits {
         Some(story) => told::story(seed, story).plan(seed),
@@ -71,7 +72,7 @@ fn one(seed: u64, arguments: &Arguments) -> bool {
     let keep = if arguments.trace { Keep::Whole } else { Keep::Last };
     let outcome = tortalk_sim::run(&plan, keep);
     if let Some(trace) = &outcome.trace {
-        // Whoever reads may have seen enough.
+        // The reader may have closed the pipe.
         let _closed = std::io::stdout().write_all(trace.as_bytes());
     }
     if arguments.waits.is_some() {
@@ -93,7 +94,7 @@ fn one(seed: u64, arguments: &Arguments) -> bool {
     false
 }
 
-/// Prints the figures of the measured scenarios; whether everything held.
+/// Prints the metrics of the measured scenarios. Returns true if no invariant was violated.
 fn figures(seed: u64) -> bool {
     println!("seed {seed}\n{}", table::head());
     for (name, plan) in measured::scenarios(seed) {
@@ -110,7 +111,7 @@ fn figures(seed: u64) -> bool {
     true
 }
 
-/// Runs many seeds, several at a time; whether everything held in all.
+/// Runs many seeds in parallel. Returns true if no invariant was violated.
 fn many(arguments: &Arguments) -> bool {
     let started = Instant::now();
     let totals = Mutex::new(Totals::default());
@@ -137,7 +138,7 @@ fn many(arguments: &Arguments) -> bool {
     true
 }
 
-/// Does something with each seed, several at a time, until it did not hold.
+/// Calls `holds` for each seed in parallel, until it returns false.
 fn each_seed(arguments: &Arguments, holds: impl Fn(u64) -> bool + Sync) {
     let last = arguments.from.saturating_add(arguments.seeds);
     let next = AtomicU64::new(arguments.from);
@@ -153,7 +154,7 @@ fn each_seed(arguments: &Arguments, holds: impl Fn(u64) -> bool + Sync) {
                         return;
                     }
                     if !holds(seed) {
-                        // What was begun is ended; nothing new is.
+                        // Let running seeds finish, but start no new ones.
                         next.store(last, Ordering::Relaxed);
                     }
                 }
@@ -175,7 +176,7 @@ struct Totals {
     commits: u64,
     /// Milliseconds and seed.
     slowest: (u128, u64),
-    /// The failed one with the smallest seed.
+    /// The failure with the lowest seed.
     failed: Option<Outcome>,
 }
 
@@ -194,13 +195,13 @@ impl Totals {
     }
 }
 
-/// The options that make a seed fail again in the same way.
+/// Returns the options that reproduce a seed's failure.
 fn again(seed: u64, arguments: &Arguments) -> String {
     let waits = |asked| format!(" --waits {}", told::story(seed, asked).word());
     arguments.waits.map(waits).unwrap_or_default()
 }
 
-/// Says what did not hold, and the command that shows it; `how` are its options.
+/// Prints the violation and the command that reproduces it, with the extra options in `how`.
 fn report(outcome: &Outcome, how: &str) {
     let Some(violation) = &outcome.violation else { return };
     for line in &outcome.last {

@@ -1,16 +1,15 @@
-//! Plans without faults of their own kind, for figures: how many messages
-//! arrive, how soon, and at what price.
+//! Plans without random failures, for measuring delivery rate, latency and cost.
 
 use crate::dice::Dice;
 use crate::plan::{Cards, Friends, Incident, Person, Plan, Then, Waits, WireKind};
 use crate::time::{DAY, HOUR, MINUTE, Moment};
 
-/// Places of a village that are not somebody's own: a market, a school, two wells.
+/// The village's public places: a market, a school and two wells.
 const MARKETS: (usize, usize) = (1, 1);
 const SCHOOLS: (usize, usize) = (2, 2);
 const WELLS: (usize, usize) = (3, 4);
 
-/// The name of each figure's scenario, and its plan.
+/// Returns the name and plan of each measured scenario.
 pub fn scenarios(seed: u64) -> Vec<(&'static str, Plan)> {
     vec![
         ("LAN of 10, 1 h", lan(seed, 10)),
@@ -21,7 +20,7 @@ pub fn scenarios(seed: u64) -> Vec<(&'static str, Plan)> {
     ]
 }
 
-/// People in one network for an hour, each with up to ten contacts there.
+/// Returns a plan with users on one LAN for an hour, each with up to ten contacts there.
 pub fn lan(seed: u64, count: usize) -> Plan {
     let mut dice = Dice::branch(seed, 3);
     let people = vec![Person { place: Some(0), ..Person::default() }; count];
@@ -31,9 +30,9 @@ pub fn lan(seed: u64, count: usize) -> Plan {
     plan
 }
 
-/// People who meet by chance: each day everybody goes to a well in the morning,
-/// a third to school and most of the others to the market. Nobody has a relay, and at
-/// home nobody has a network.
+/// Returns a plan with users who meet by chance. Each day everyone visits a well in the morning, a
+/// third go to school, and most others go to the market. There are no relays, and no network at
+/// home.
 pub fn village(seed: u64) -> Plan {
     const COUNT: usize = 200;
     const DAYS: u64 = 7;
@@ -52,7 +51,7 @@ pub fn village(seed: u64) -> Plan {
                 plan.incidents.push((Moment(back), Incident::Move { device, place: None }));
             };
             go(WELLS, (6 * HOUR, 8 * HOUR), (5 * MINUTE, 30 * MINUTE));
-            // The young go to school, the others to the market on most days.
+            // A third go to school; the others go to the market on most days.
             if device % 3 == 0 {
                 go(SCHOOLS, (8 * HOUR + 40 * MINUTE, 9 * HOUR), (3 * HOUR, 4 * HOUR));
             } else if !(device as u64 + day).is_multiple_of(3) {
@@ -60,13 +59,13 @@ pub fn village(seed: u64) -> Plan {
             }
         }
     }
-    // Those of the last day have little time to arrive.
+    // Messages written on the last day would have little time to arrive.
     texts(&mut plan, &mut dice, COUNT * 12, (0, (DAYS - 1) * DAY));
     plan
 }
 
-/// People who are never in one network, with one relay; and when that goes and
-/// comes.
+/// Returns a plan with users who never share a network and have one relay. `relay` lists when it
+/// goes down or comes up.
 pub fn apart(seed: u64, relay: &[(u64, bool)]) -> Plan {
     const COUNT: usize = 10;
     let mut dice = Dice::branch(seed, 5);
@@ -81,7 +80,7 @@ pub fn apart(seed: u64, relay: &[(u64, bool)]) -> Plan {
     plan
 }
 
-/// A plan in which nothing happens yet, and that ends as it is.
+/// Returns a plan with no incidents yet and no convergence phase.
 pub fn quiet(seed: u64, friends: Vec<Friends>, end: u64) -> Plan {
     Plan {
         seed,
@@ -100,8 +99,8 @@ pub fn quiet(seed: u64, friends: Vec<Friends>, end: u64) -> Plan {
     }
 }
 
-/// Everybody knows their neighbours on a circle and some who are chosen at random,
-/// `each` or a few more in all.
+/// Generates a small-world contact graph: neighbours on a ring plus random pairs, `each` or a few
+/// more contacts per user.
 fn circle(dice: &mut Dice, count: usize, each: usize) -> Vec<Friends> {
     let mut pairs = std::collections::BTreeSet::new();
     let near = each.div_ceil(4);

@@ -1,4 +1,4 @@
-//! What came of a simulation.
+//! Simulation results.
 
 use tortalk_mesh::DeliveryState;
 
@@ -8,30 +8,30 @@ use crate::time::Moment;
 use crate::violation::Violation;
 use crate::waits::Waited;
 
-/// What came of a simulation.
+/// The result of a simulation.
 #[derive(Debug)]
 pub struct Outcome {
-    /// The plan's.
+    /// The plan's seed.
     pub seed: u64,
-    /// The first thing that did not hold.
+    /// The first violation, if any.
     pub violation: Option<Violation>,
-    /// Over the whole trace; equal for equal plans.
+    /// Hash of the whole trace; equal for equal plans.
     pub trace_hash: String,
-    /// Lines of the trace.
+    /// Number of lines in the trace.
     pub lines: u64,
     /// The last lines of the trace.
     pub last: Vec<String>,
-    /// The trace, where it was kept whole.
+    /// The full trace, if it was kept.
     pub trace: Option<String>,
-    /// What became of each message, in the order in which they were written.
+    /// The result for each message, in the order written.
     pub messages: Vec<Written>,
-    /// What was measured.
+    /// Delivery metrics.
     pub figures: Figures,
-    /// Things that happened.
+    /// Number of events processed.
     pub happenings: u64,
-    /// Transactions with something in them.
+    /// Number of non-empty transactions.
     pub commits: u64,
-    /// When it ended, in virtual time.
+    /// End time, in virtual time.
     pub ended: Moment,
 }
 
@@ -53,42 +53,42 @@ impl Outcome {
     }
 }
 
-/// What became of a message by the end.
+/// The final result for one message.
 #[derive(Debug, Clone)]
 pub struct Written {
-    /// By whom.
+    /// The sender.
     pub from: usize,
-    /// For whom.
+    /// The recipient.
     pub to: usize,
-    /// When.
+    /// Time at which it was written.
     pub written: Moment,
-    /// Since when its recipient has it. A store that was replaced by an older one
-    /// has what came again since it came again.
+    /// Time at which the recipient stored it. If a restore lost it, the time at which it arrived
+    /// again.
     pub arrived: Option<Moment>,
-    /// What its sender was shown last.
+    /// The last state shown to the sender.
     pub state: DeliveryState,
-    /// Whether a relay has it for its recipient.
+    /// True if a relay holds it for the recipient.
     pub at_relay: bool,
-    /// For how long it lay still, where the plan wants that measured.
+    /// Its longest stalls, if the plan measures them.
     pub waited: Waited,
 }
 
-/// How messages fared.
+/// Delivery metrics.
 #[derive(Debug, Clone, Default)]
 pub struct Figures {
-    /// Messages that were written.
+    /// Number of messages written.
     pub written: usize,
-    /// Those that their recipients have.
+    /// Number of messages stored by their recipients.
     pub delivered: usize,
-    /// From writing to the recipient's store, in milliseconds, ascending.
+    /// Latencies from writing to the recipient's store, in milliseconds, ascending.
     pub latencies_ms: Vec<u64>,
-    /// Devices besides the sender's that held each delivered message, all added.
+    /// Devices other than the sender that held a delivered message, summed over messages.
     pub holders: u64,
-    /// Times that an envelope with a message went over a link, all added.
+    /// Total number of times an envelope with a message was sent on a link.
     pub copies: u64,
-    /// Bytes of those.
+    /// Total size of those copies.
     pub message_bytes: u64,
-    /// Bytes of everything on links.
+    /// Total bytes sent on links.
     pub bytes: u64,
 }
 
@@ -109,7 +109,7 @@ impl Figures {
         figures
     }
 
-    /// The latency that so many of a hundred stay within, in milliseconds.
+    /// Returns a latency percentile, in milliseconds.
     pub fn percentile_ms(&self, percent: usize) -> Option<u64> {
         let last = self.latencies_ms.len().checked_sub(1)?;
         self.latencies_ms.get((self.latencies_ms.len() * percent / 100).min(last)).copied()

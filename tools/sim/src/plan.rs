@@ -1,261 +1,259 @@
-//! What a simulation consists of: people, places, and everything that happens to
-//! them, each at its moment. A plan is a value: the same plan leads to the same
-//! trace.
+//! The input of a simulation: users, networks and a schedule of incidents. A plan is a value: the
+//! same plan produces the same trace.
 
 use crate::time::Moment;
 
-/// Everything that a simulation needs to know.
+/// The complete description of a simulation.
 #[derive(Debug, Clone)]
 pub struct Plan {
-    /// What everything random in it depends on.
+    /// Seed for all randomness.
     pub seed: u64,
-    /// A device each.
+    /// The users, with one device each.
     pub people: Vec<Person>,
-    /// How many relays there are.
+    /// Number of relays.
     pub relays: usize,
-    /// Who has added whom, both ways, when it begins, and how.
+    /// Mutual contacts at the start.
     pub friends: Vec<Friends>,
-    /// How connections work.
+    /// The connection model.
     pub wire: WireKind,
-    /// Milliseconds that a packet takes.
+    /// Range of packet latency, in milliseconds.
     pub latency_ms: (u64, u64),
-    /// Milliseconds that a device takes to commit what came.
+    /// Range of the time a device takes to commit its input, in milliseconds.
     pub commit_ms: (u64, u64),
-    /// Of a thousand beacons so many are not heard by somebody.
+    /// Beacon loss rate per receiver, in thousandths.
     pub beacons_lost: u64,
-    /// What happens, in order of time.
+    /// Incidents, in chronological order.
     pub incidents: Vec<(Moment, Incident)>,
-    /// When all faults end and everybody meets.
+    /// Time at which all failures end and all devices meet.
     pub heal_at: Moment,
-    /// By then everything has to be delivered; the simulation ends at the first
-    /// look at which it is.
+    /// Deadline for delivering everything. The simulation ends at the first check that finds
+    /// everything delivered.
     pub converged_by: Moment,
-    /// What comes when faults are over.
+    /// The phase that follows the failures.
     pub then: Then,
-    /// What is made of the time for which messages lie still.
+    /// Handling of message stalls.
     pub waits: Waits,
 }
 
-/// What follows when the faults are over.
+/// The phase that follows the injected failures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Then {
-    /// Nothing: it ends when its faults would, as it is, for figures.
+    /// None: the simulation stops when the failures would end. Used for measurements.
     Measure,
-    /// Everything has to be delivered. Then everybody is away until all envelopes
-    /// have expired, and nothing may be left.
+    /// Everything must be delivered. Then all devices stay off until every envelope has expired,
+    /// and none may remain.
     Expire,
 }
 
-/// What is made of the time for which messages lie still although a way is open.
+/// Handling of stalls: time in which a message does not move although a route is available.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Waits {
-    /// Nothing: measuring takes its time.
+    /// Not measured, because measuring is slow.
     Ignored,
-    /// It is measured.
+    /// Measured.
     Measured,
-    /// It is measured, and must not be longer than it may be.
+    /// Measured, and exceeding the limit is a violation.
     Held,
 }
 
-/// One person with one device.
+/// One user with one device.
 #[derive(Debug, Clone, Default)]
 pub struct Person {
-    /// Where they are when it begins; none is nowhere.
+    /// Initial network, or `None` for offline.
     pub place: Option<usize>,
-    /// How far their clock is off when it begins, in milliseconds.
+    /// Initial clock offset, in milliseconds.
     pub clock_offset_ms: i64,
-    /// How many milliseconds their clock gains in a million.
+    /// Clock drift, in parts per million.
     pub drift: i64,
-    /// How their device lies about what it carries.
+    /// The device's Byzantine behaviour as a carrier, if any.
     pub lie: Option<Lie>,
-    /// Whether reading is told.
+    /// True if read receipts are enabled.
     pub read_receipts: bool,
-    /// The relays of their settings, by number.
+    /// Indices of the configured relays.
     pub relays: Vec<usize>,
-    /// Whether they have an onion service, and reach those of others from any network.
+    /// True if the user has an onion service and can reach others' from any network.
     pub tor: bool,
 }
 
-/// How a carrier breaks its word.
+/// Byzantine behaviour of a carrier.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lie {
-    /// Says `STORED` and forgets.
+    /// Replies `STORED` but discards the envelope.
     Forgets,
-    /// Keeps what it carries to itself.
+    /// Never forwards what it carries.
     Keeps,
-    /// Changes a byte of what it hands over.
+    /// Corrupts one byte of what it forwards.
     Corrupts,
-    /// Hands everything over again and again.
+    /// Replays what it has forwarded.
     Replays,
-    /// Hands over envelopes of its own making.
+    /// Sends junk envelopes.
     Junk,
 }
 
-/// Two people who have added each other.
+/// Two users who have added each other.
 #[derive(Debug, Clone, Copy)]
 pub struct Friends {
-    /// One of them.
+    /// The first user.
     pub a: usize,
-    /// The other.
+    /// The second user.
     pub b: usize,
-    /// Whether each has the other's card from the beginning.
+    /// The time at which they exchange cards.
     pub cards: Cards,
 }
 
-/// Whether two people have each other's cards from the beginning.
+/// The time at which two users exchange cards.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cards {
-    /// As files.
+    /// At the start, as files.
     Exchanged,
     /// When they meet.
     Later,
 }
 
-/// How connections are simulated.
+/// The connection model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WireKind {
-    /// Frames pass whole; who is at the other end is simply known.
+    /// Frames are passed whole, and peers are identified without a handshake.
     Frames,
-    /// The real link machines, byte by byte.
+    /// Bytes are passed through the real link state machines.
     Bytes,
 }
 
-/// Something that happens at a moment.
+/// A scheduled event in a plan.
 #[derive(Debug, Clone)]
 pub enum Incident {
-    /// Somebody writes a text to a contact.
+    /// A user sends a text to a contact.
     Write {
-        /// Who.
+        /// The sender.
         from: usize,
-        /// To whom.
+        /// The recipient.
         to: usize,
-        /// Bytes of the text, about.
+        /// Approximate length of the text, in bytes.
         len: usize,
     },
-    /// Somebody goes to a place, or away from all.
+    /// A device moves to another network or goes offline.
     Move {
-        /// Whose device.
+        /// The device.
         device: usize,
-        /// Where to.
+        /// The new network, or `None` for offline.
         place: Option<usize>,
     },
-    /// A process ends at a bad moment, and starts again after so many
-    /// milliseconds.
+    /// A process crashes and later restarts.
     Crash {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// Which moment.
+        /// The point at which it crashes.
         point: CrashPoint,
-        /// How long it is gone.
+        /// Downtime, in milliseconds.
         gone_ms: u64,
     },
-    /// Commits fail from now on, or work again.
+    /// A disk fills up or recovers.
     Disk {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// Whether they fail.
+        /// True if commits fail from now on.
         full: bool,
     },
     /// A clock is set.
     Clock {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// How far from the true time it is then, in milliseconds.
+        /// New offset from true time, in milliseconds.
         offset_ms: i64,
     },
-    /// A clock goes faster or slower from now on.
+    /// A clock's drift changes.
     Drift {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// Milliseconds gained in a million.
+        /// New drift, in parts per million.
         drift: i64,
     },
-    /// Packets from one device to another stop, or go again.
+    /// A one-way network partition starts or ends.
     Wall {
-        /// From here.
+        /// The sending device.
         from: usize,
-        /// To there; the other way is not touched.
+        /// The receiving device. The reverse direction is unaffected.
         to: usize,
-        /// Whether they stop.
+        /// True if packets are blocked from now on.
         stands: bool,
     },
-    /// A connection breaks after so many more packets; one of those that are.
+    /// An existing connection breaks after some more packets.
     Cut {
-        /// Which, counted round.
+        /// Index of the connection, modulo the number of connections.
         nth: u64,
-        /// So many more come through.
+        /// Number of packets that still get through.
         after: u32,
     },
-    /// Somebody blocks a contact, or lets them in again.
+    /// A user blocks or unblocks a contact.
     Block {
-        /// Who.
+        /// The user.
         who: usize,
-        /// Whom.
+        /// The contact.
         whom: usize,
-        /// Whether from now on.
+        /// True to block, false to unblock.
         blocked: bool,
     },
-    /// Somebody gives up on a message; one of theirs that are not delivered.
+    /// A user cancels one of their undelivered messages.
     Cancel {
-        /// Who.
+        /// The user's device.
         device: usize,
     },
-    /// A relay stops, or starts again with what it has on disk.
+    /// A relay stops, or restarts with the data on its disk.
     Relay {
-        /// Which.
+        /// The relay.
         relay: usize,
-        /// Whether it is on from now on.
+        /// True if it is up from now on.
         is_up: bool,
     },
-    /// A relay loses something and goes on.
+    /// A relay loses data and keeps running.
     RelayLoses {
-        /// Which.
+        /// The relay.
         relay: usize,
-        /// What.
+        /// The data that is lost.
         what: RelayLoss,
     },
-    /// A relay signs for what it does not keep, or stops lying.
+    /// A relay starts or stops signing receipts for envelopes it does not store.
     RelayLies {
-        /// Which.
+        /// The relay.
         relay: usize,
-        /// Whether it lies from now on.
+        /// True if it lies from now on.
         lies: bool,
     },
-    /// Somebody reads the newest message.
+    /// A user reads their newest message.
     Read {
-        /// Who.
+        /// The user's device.
         device: usize,
     },
-    /// A device has another address in the same network.
+    /// A device gets a new address in the same network.
     NewAddress {
-        /// Whose.
+        /// The device.
         device: usize,
     },
-    /// A device sleeps: nothing on it goes on, and its network is gone meanwhile.
+    /// A device is suspended and loses its network meanwhile.
     Sleep {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// How long, in milliseconds.
+        /// Duration, in milliseconds.
         ms: u64,
-        /// Whether its monotonic clock counts that.
+        /// True if its monotonic clock keeps running during the suspend.
         counted: bool,
     },
-    /// A device takes envelopes on links and never deals with them, or does again.
-    /// All else goes on, so that its links stay.
+    /// A device starts or stops silently dropping envelopes received on links. It handles all other
+    /// frames, so its links stay up.
     Swallow {
-        /// Whose.
+        /// The device.
         device: usize,
-        /// Whether from now on.
+        /// True if it drops envelopes from now on.
         swallows: bool,
     },
-    /// A profile is copied; its process is off for a second.
+    /// A profile is backed up. Its process stops for a second.
     Copy {
-        /// Whose.
+        /// The device.
         device: usize,
     },
-    /// The copy takes the place of a profile, whose process is off for a second.
+    /// A profile is restored from its backup. Its process stops for a second.
     PutBack {
-        /// Whose.
+        /// The device.
         device: usize,
     },
     /// A user changes the passphrase, which re-encrypts the store under a new key. The
@@ -266,34 +264,34 @@ pub enum Incident {
     },
     /// A relay's clock is set.
     RelayClock {
-        /// Which relay.
+        /// The relay.
         relay: usize,
-        /// How far from the true time it is then, in milliseconds.
+        /// New offset from true time, in milliseconds.
         offset_ms: i64,
     },
 }
 
-/// What a relay loses.
+/// The kind of data loss at a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayLoss {
-    /// Everything: it begins anew, and says so.
+    /// Everything. The relay starts a new epoch.
     All,
-    /// So many of its last changes, which were never synced; it says nothing.
+    /// This many of its latest changes, which were never synced. The epoch stays the same.
     Last(usize),
-    /// What changed in the last so many milliseconds: an older copy of its database
-    /// was put back, and it says so.
+    /// The changes of the last so many milliseconds, as when a backup is restored. The relay starts
+    /// a new epoch.
     Since(u64),
 }
 
-/// Where a process ends.
+/// The point at which a process crashes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CrashPoint {
-    /// Before its next commit that somebody would miss: that is lost.
+    /// Before its next significant commit, which is lost.
     BeforeCommit,
-    /// After such a commit, before anything of it is said.
+    /// After such a commit, before any of its output is sent.
     BeforeWord,
-    /// When half of such a commit is said.
+    /// After half of such a commit's output is sent.
     HalfSaid,
-    /// At once, with nothing on its way.
+    /// Immediately, with nothing in flight.
     Idle,
 }

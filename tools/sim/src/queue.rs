@@ -1,12 +1,11 @@
-//! What is going to happen, in order.
+//! The event queue.
 
 use core::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use crate::time::Moment;
 
-/// Things to happen, the earliest first; of one moment in the order in which
-/// they were added. No two runs can differ in it.
+/// Priority queue of events, ordered by time and then by insertion, so the order is deterministic.
 #[derive(Debug)]
 pub(crate) struct Queue<T> {
     heap: BinaryHeap<Reverse<Entry<T>>>,
@@ -33,7 +32,7 @@ impl<T> Queue<T> {
         self.heap.push(Reverse(Entry { at, number, what }));
     }
 
-    /// What comes next, if it comes by `until`.
+    /// Pops the next event if it is due by `until`.
     pub(crate) fn next_by(&mut self, until: Moment) -> Option<(Moment, T)> {
         if self.heap.peek()?.0.at > until {
             return None;

@@ -1,6 +1,6 @@
-//! A relay: the real rules over the store in memory, without gRPC.
+//! A simulated relay: the real rules on the in-memory store, without gRPC.
 //!
-//! Whoever asks it gives the true time; what it goes by is its own clock.
+//! Callers pass the true time, which the relay converts to its own clock.
 
 mod losses;
 
@@ -28,24 +28,24 @@ use crate::dice::Dice;
 use crate::violation::Broken;
 use losses::Past;
 
-/// Sweeps of one look; each does a great many rows.
+/// Maximum sweep passes per run; each covers many rows.
 const SWEEPS_MAX: usize = 64;
 
-/// A connection of a device with a relay; never used twice.
+/// Unique id of a connection between a device and a relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct CallId(pub(crate) u64);
 
-/// One relay.
+/// A simulated relay.
 pub(crate) struct Relay {
     pub(crate) address: RelayAddress,
     pub(crate) is_up: bool,
-    /// It signs for what it does not keep.
+    /// True while it signs receipts for envelopes it does not store.
     pub(crate) lies: bool,
-    /// It did so at some time.
+    /// True if it has ever lied.
     pub(crate) has_lied: bool,
-    /// How far its clock is from the true time, in milliseconds.
+    /// Offset of its clock from true time, in milliseconds.
     pub(crate) clock_offset_ms: i64,
-    /// Everything that it has ever committed.
+    /// All envelopes it has ever committed.
     pub(crate) committed: BTreeSet<EnvelopeId>,
     secret: RelaySecret,
     authorities: Vec<Authority>,
@@ -54,19 +54,19 @@ pub(crate) struct Relay {
     quotas: Quotas,
     calls: BTreeMap<CallId, BTreeMap<MailboxKey, Pulling>>,
     past: Past,
-    /// Until when each mailbox is registered, by its clock.
+    /// Expiry of each mailbox's registration, by the relay's clock.
     registered: BTreeMap<MailboxKey, UnixMillis>,
     dice: Dice,
 }
 
-/// One stream of an owner.
+/// An owner's pull stream.
 struct Pulling {
     challenge: [u8; 32],
-    /// Once the owner has proved the mailbox.
+    /// Set once the owner has proved ownership of the mailbox.
     window: Option<SendWindow>,
 }
 
-/// A change of the store.
+/// An operation on the store.
 #[derive(Clone)]
 enum Deed {
     Deposit(Box<Incoming>),
@@ -77,7 +77,7 @@ enum Deed {
     Sweep,
 }
 
-/// What came of one.
+/// The result of a store operation.
 enum Done {
     Deposited(Outcome),
     Registered(Registered),
@@ -85,7 +85,7 @@ enum Done {
     Nothing,
 }
 
-/// What somebody who is connected is told.
+/// Responses, each with the connection to send it on.
 pub(crate) type Answers = Vec<(CallId, RelayInput)>;
 
 impl Relay {
@@ -117,12 +117,12 @@ impl Relay {
         self.address.key()
     }
 
-    /// What its clock shows.
+    /// Converts true time to the relay's clock.
     fn clock(&self, now: UnixMillis) -> UnixMillis {
         UnixMillis(now.0.saturating_add_signed(self.clock_offset_ms))
     }
 
-    /// Somebody has connected; what it is told first.
+    /// Accepts a connection and returns the first input for the client.
     pub(crate) fn connect(&mut self, call: CallId, now: UnixMillis) -> RelayInput {
         let now = self.clock(now);
         self.calls.insert(call, BTreeMap::new());
@@ -133,37 +133,37 @@ impl Relay {
         self.calls.remove(&call);
     }
 
-    /// It is on no more; everybody's connection is lost.
+    /// Stops the relay and drops all connections.
     pub(crate) fn stop(&mut self) {
         self.is_up = false;
         self.calls.clear();
     }
 
-    /// What all envelopes that it holds cost, in bytes.
+    /// Returns the quota cost of all stored envelopes, in bytes.
     pub(crate) fn held_bytes(&mut self) -> Result<u64, Broken> {
         self.backend.totals().map(|totals| totals.bytes).map_err(|e| works(&e))
     }
 
-    /// Whether it has one of these envelopes for its owner to fetch.
+    /// Returns true if one of these envelopes is queued for the mailbox.
     pub(crate) fn holds_any(&self, mailbox: &MailboxKey, ids: &BTreeSet<EnvelopeId>) -> bool {
-        // Another handle of the same store; one that is broken has nothing for anybody.
+        // The clone is a handle to the same store. A failing store counts as empty.
         let all = self.backend.clone().queued(mailbox, 0, usize::MAX, usize::MAX);
         all.is_ok_and(|all| {
             all.iter().any(|one| ids.contains(&Envelope::id_of(one.envelope.as_slice())))
         })
     }
 
-    /// Whether it takes envelopes for this mailbox.
+    /// Returns true if the mailbox is registered, so that deposits are accepted.
     pub(crate) fn has_registered(&self, mailbox: &MailboxKey, now: UnixMillis) -> bool {
         self.registered.get(mailbox).is_some_and(|until| self.clock(now) < *until)
     }
 
-    /// Forgets what is due.
+    /// Deletes expired data.
     pub(crate) fn sweep(&mut self, now: UnixMillis) -> Result<(), Broken> {
         self.apply(now, Deed::Sweep).map(|_| ())
     }
 
-    /// Somebody who is connected wants something.
+    /// Handles a request from a connected client.
     pub(crate) fn asked(
         &mut self,
         call: CallId,
@@ -358,7 +358,7 @@ impl Relay {
         }
     }
 
-    /// Sends what a mailbox's owner has room for.
+    /// Sends queued envelopes to the mailbox's owner, as far as the send window allows.
     fn push(&mut self, mailbox: MailboxKey) -> Result<Answers, Broken> {
         let relay = self.address.key();
         let mut answers = Vec::new();
@@ -378,7 +378,7 @@ impl Relay {
         Ok(answers)
     }
 
-    /// Changes the store, durably, and remembers how.
+    /// Commits an operation and appends it to the log.
     fn apply(&mut self, now: UnixMillis, deed: Deed) -> Result<Done, Broken> {
         let clock = self.clock(now);
         let done = self.carry_out(clock, &deed).map_err(|e| works(&e))?;

@@ -1,15 +1,14 @@
-//! Smaller plans that fail in the same way.
+//! Shrinking of failing plans.
 
 use crate::plan::Plan;
 use crate::trace::Keep;
 use crate::violation::Invariant;
 
-/// Runs that are spent on it.
+/// Maximum number of runs spent on shrinking.
 const RUNS_MAX: usize = 400;
 
-/// Leaves out of a failing plan whatever is not needed for it to break the same
-/// promise: first large parts of its incidents, then single ones, then
-/// friendships. What is left need not be the least, but it is less.
+/// Removes whatever a failing plan does not need to violate the same invariant: first large runs of
+/// incidents, then single ones, then contact pairs. The result is not necessarily minimal.
 pub fn smallest(plan: &Plan, invariant: Invariant) -> Plan {
     let mut search = Search { best: plan.clone(), invariant, runs: 0 };
     let mut size = search.best.incidents.len().div_ceil(2);
@@ -43,7 +42,7 @@ struct Search {
 }
 
 impl Search {
-    /// Whether this plan fails likewise; it is the best then.
+    /// Runs a plan. If it violates the same invariant, keeps it as the best and returns true.
     fn takes(&mut self, plan: Plan) -> bool {
         self.runs += 1;
         if self.runs > RUNS_MAX {

@@ -1,21 +1,20 @@
-//! Plans of people who are away for long, whose clocks were wrong, whose relay was
-//! restored and who change networks: for how long messages lie still although a way
-//! is open ([`crate::Waited`]).
+//! Scenarios with long absences, wrong clocks, restored relays and network changes. They measure
+//! how long messages stall while a route is available ([`crate::Waited`]).
 //!
-//! Nothing in them is beyond what happens to people, and nobody lies or loses bytes,
-//! so that every text that can go on has to, and soon.
+//! All incidents are realistic, and no party lies or loses bytes, so every message that can move
+//! must do so promptly.
 
 use crate::dice::Dice;
 use crate::measured::quiet;
 use crate::plan::{Cards, CrashPoint, Friends, Incident, Person, Plan, RelayLoss, Waits};
 use crate::time::{DAY, HOUR, MINUTE, Moment, SECOND, START};
 
-/// What a text that lies still for too long is: `Held` makes it a fault.
+/// Handling of stalls; `Held` would make an overlong stall a violation.
 const WAITS: Waits = Waits::Measured;
-/// After the last incident everybody has so long.
+/// Settling time after the last incident.
 const REST: u64 = 30 * MINUTE;
 
-/// What a plan is about.
+/// The kind of scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
 pub enum Story {
     /// Users are offline for up to 90 days.
@@ -29,10 +28,10 @@ pub enum Story {
 }
 
 impl Story {
-    /// All of them, in the order in which they are told.
+    /// All scenarios, in the order they are run.
     pub const ALL: [Self; 4] = [Self::Absences, Self::Clocks, Self::Relays, Self::Networks];
 
-    /// Its name on the command line.
+    /// Returns its command-line name.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Absences => "absences",
@@ -42,7 +41,7 @@ impl Story {
         }
     }
 
-    /// The plan of a seed.
+    /// Generates the plan for a seed.
     pub fn plan(self, seed: u64) -> Plan {
         let mut dice = Dice::branch(seed, 20 + self as u64);
         let count = 2 + dice.index(2);
@@ -62,7 +61,7 @@ impl Story {
         told.texts(texts);
         let Told { mut incidents, .. } = told;
         incidents.sort_by_key(|(at, _)| *at);
-        // Either they begin in one network, or everybody has one alone.
+        // The users start either in one shared network or each in their own.
         let place = |index| if self == Self::Networks { 0 } else { index };
         let person =
             |index| Person { place: Some(place(index)), relays: vec![0], ..Person::default() };
@@ -95,7 +94,7 @@ impl Told {
         }
     }
 
-    /// People are off, each once or twice, for up to so long.
+    /// Takes each user offline once or twice, for up to `longest`.
     fn absences(&mut self, longest: u64) {
         for device in 0..self.count {
             let mut from = MINUTE;
@@ -164,7 +163,7 @@ impl Told {
                     self.add(at, Incident::Move { device, place });
                 }
                 2 => {
-                    // The cable is out, and in again.
+                    // Unplug the network and plug it in again.
                     self.add(at, Incident::Move { device, place: None });
                     let back = at + self.a_while();
                     self.add(back, Incident::Move { device, place: Some(0) });
@@ -181,7 +180,7 @@ impl Told {
         }
     }
 
-    /// Nothing happens after the end.
+    /// Adds an incident, clamping its time to the end of the plan.
     fn add(&mut self, at: u64, what: Incident) {
         self.incidents.push((Moment(at.min(self.length)), what));
     }
@@ -195,8 +194,8 @@ impl Told {
         self.dice.between(SECOND..=most)
     }
 
-    /// How wrong a clock is: an hour or two, as with time zones, up to 90 days either
-    /// way, or as long as it was never set.
+    /// Samples a clock error: one or two hours (a wrong time zone), up to 90 days in either
+    /// direction, or a clock that was never set.
     fn offset_ms(&mut self) -> i64 {
         let most = *self.dice.pick(&[2 * HOUR, DAY, 90 * DAY, START.0]);
         if most == START.0 {

@@ -1,7 +1,7 @@
-//! Plans with a mix of faults drawn from a seed.
+//! Swarm testing: plans with a random mix of failures, derived from a seed.
 //!
-//! Each kind of fault is in about half of the plans, so that there are plans
-//! with one kind alone and plans with nearly all.
+//! Each kind of failure is enabled in about half of the plans, so some plans have a single kind and
+//! some nearly all.
 
 use crate::dice::Dice;
 use crate::plan::{
@@ -9,7 +9,7 @@ use crate::plan::{
 };
 use crate::time::{DAY, HOUR, MINUTE, Moment, SECOND};
 
-/// The plan of a seed.
+/// Generates the plan for a seed.
 pub fn plan(seed: u64) -> Plan {
     let mut dice = Dice::branch(seed, 2);
     let count = usize::try_from(dice.between(2..=9)).unwrap_or(2);
@@ -25,7 +25,7 @@ pub fn plan(seed: u64) -> Plan {
     let Drawn { mut dice, mut incidents, .. } = drawn;
     incidents.extend(storage_key_changes(seed, count, heal_at));
     incidents.sort_by_key(|(at, _)| *at);
-    // Drawn apart, so that a seed's plan is the same but for this.
+    // Sampled from a separate stream, so that the rest of a seed's plan stays the same.
     if Dice::branch(seed, 7).chance(250) {
         people.iter_mut().for_each(|person| person.tor = true);
     }
@@ -84,7 +84,7 @@ impl Drawn {
         people.collect()
     }
 
-    /// Somebody among others who lie.
+    /// Samples a user's behaviour in a plan that has Byzantine devices.
     fn lie(&mut self) -> Option<Lie> {
         let lies = [Lie::Forgets, Lie::Keeps, Lie::Corrupts, Lie::Replays, Lie::Junk];
         let lie = *self.dice.pick(&lies);
@@ -95,7 +95,7 @@ impl Drawn {
         (0..self.relays).filter(|_| self.dice.chance(700)).collect()
     }
 
-    /// Everybody knows somebody; more pairs are drawn.
+    /// Gives every user at least one contact, and adds random pairs.
     fn friends(&mut self) -> Vec<Friends> {
         let mut friends = Vec::new();
         for b in 1..self.count {
@@ -171,7 +171,7 @@ impl Drawn {
         }
     }
 
-    /// Devices that are off for long.
+    /// Adds long offline periods.
     fn away(&mut self, _: &[Friends]) {
         for _ in 0..self.many(4) {
             let (device, at) = (self.device(), self.moment());
@@ -298,7 +298,7 @@ impl Drawn {
     }
 
     fn place(&mut self) -> Option<usize> {
-        // One more than there are is nowhere.
+        // One extra value stands for offline.
         let place = self.dice.below(self.places + 1);
         (place < self.places).then(|| usize::try_from(place).unwrap_or(0))
     }
@@ -315,7 +315,7 @@ impl Drawn {
         }
     }
 
-    /// From minutes to years, both ways.
+    /// Samples a clock offset from minutes to years, in either direction.
     fn offset_ms(&mut self) -> i64 {
         let most = *self.dice.pick(&[10 * MINUTE, 5 * HOUR, 3 * DAY, 40 * DAY, 800 * DAY]);
         let offset = i64::try_from(self.dice.below(most)).unwrap_or(0);

@@ -1,11 +1,11 @@
-//! The figures of measured scenarios, in lines and columns.
+//! Table formatting for the metrics of measured scenarios.
 
 use core::fmt::Write as _;
 
 use tortalk_sim::time::{DAY, HOUR, MINUTE, SECOND};
 use tortalk_sim::{Figures, Waited};
 
-/// The names of the columns of [`still`].
+/// Returns the header for [`still`].
 pub(crate) fn still_head() -> String {
     let mut line = format!("{:<12}{:>8}{:>8}", "story", "texts", "late");
     for way in ["any path", "a link"] {
@@ -16,7 +16,7 @@ pub(crate) fn still_head() -> String {
     line
 }
 
-/// For how long texts of a story lay still: each a line of [`Waited`].
+/// Returns the row of stall statistics for a scenario, given one [`Waited`] per message.
 pub(crate) fn still(name: &str, waited: &[Waited]) -> String {
     let late = waited.iter().filter(|waited| !waited.is_in_time()).count();
     let mut line = format!("{name:<12}{:>8}{late:>8}", waited.len());
@@ -32,12 +32,12 @@ pub(crate) fn still(name: &str, waited: &[Waited]) -> String {
     line
 }
 
-/// What the columns of [`still`] are.
+/// Legend for the columns of [`still`].
 pub(crate) const STILL_LEGEND: &str = "\
 The longest stall of each message while it could have made progress: over any path,
 and with a link to its recipient. late: longer than 10 s, or 2 s with a link.";
 
-/// The names of the columns.
+/// Returns the header row.
 pub(crate) fn head() -> String {
     let (first, rest) = ("scenario", ["people", "written", "arrived", "p50", "p95", "p99"]);
     let mut line = format!("{first:<24}");
@@ -50,14 +50,14 @@ pub(crate) fn head() -> String {
     line
 }
 
-/// What the columns are.
+/// Legend for the columns.
 pub(crate) const LEGEND: &str = "\
 arrived: percentage of messages sent. p50 to p99: latency from sending to the recipient's disk.
 Per arrived message: holders: devices other than the sender's that stored an envelope with it;
 copies: transfers of such an envelope over a link or to a relay; bytes: the size of those copies;
 all bytes: all link and relay traffic (receipts, offers, cards, Hello frames).";
 
-/// One scenario.
+/// Returns the row for one scenario.
 pub(crate) fn row(name: &str, people: usize, figures: &Figures) -> String {
     let Figures { written, delivered, holders, copies, message_bytes, bytes, .. } = figures;
     let ratio = 100.0 * part(*delivered as u64, *written as u64);
@@ -76,7 +76,7 @@ fn part(of: u64, whole: u64) -> f64 {
     of as f64 / whole.max(1) as f64
 }
 
-/// In the unit that reads best.
+/// Formats a duration in the most readable unit.
 fn duration(ms: u64) -> String {
     let in_unit = |unit: u64| ms as f64 / unit as f64;
     match ms {

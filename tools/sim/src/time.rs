@@ -1,4 +1,4 @@
-//! Virtual time, and the clocks that people have.
+//! Virtual time and device clocks.
 
 use core::fmt;
 use core::ops::Add;
@@ -6,9 +6,9 @@ use core::time::Duration;
 
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 
-/// Where the true wall clock stands when a simulation begins.
+/// True wall-clock time at the start of a simulation.
 pub const START: UnixMillis = UnixMillis(1_800_000_000_000);
-/// What monotonic clocks show then. Not zero, as on no machine that is on.
+/// Initial value of monotonic clocks. Non-zero, as on any running host.
 const MONO_START_MS: u64 = 1_000;
 
 /// One second, minute, hour and day in milliseconds.
@@ -20,28 +20,27 @@ pub const HOUR: u64 = 60 * MINUTE;
 /// See [`SECOND`].
 pub const DAY: u64 = 24 * HOUR;
 
-/// Milliseconds of virtual time since the simulation began.
+/// Milliseconds of virtual time since the start of the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Moment(pub u64);
 
 impl Moment {
-    /// The true time of day.
+    /// Returns the true wall-clock time.
     pub const fn wall(self) -> UnixMillis {
         UnixMillis(START.0 + self.0)
     }
 
-    /// What every monotonic clock shows that never slept uncounted.
+    /// Returns the reading of a monotonic clock that has never paused during a suspend.
     pub const fn mono(self) -> MonoMillis {
         MonoMillis(MONO_START_MS + self.0)
     }
 
-    /// The moment at which those clocks show this; the end of time for what never
-    /// comes.
+    /// Inverse of `mono`. A deadline that never comes maps to the far future.
     pub const fn of_mono(mono: MonoMillis) -> Self {
         Self(mono.0.saturating_sub(MONO_START_MS))
     }
 
-    /// Milliseconds since an earlier moment.
+    /// Returns the milliseconds since an earlier moment.
     pub const fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
@@ -64,7 +63,7 @@ impl Add<Duration> for Moment {
 }
 
 impl fmt::Display for Moment {
-    /// Days, hours, minutes, seconds, milliseconds.
+    /// Formats as days, hours, minutes, seconds and milliseconds.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ms = self.0;
         write!(
@@ -79,49 +78,49 @@ impl fmt::Display for Moment {
     }
 }
 
-/// Somebody's clocks: how far the one on the wall is from the true time and how
-/// fast it goes, and what the other one has left out.
+/// A device's clocks: the wall clock's offset and drift, and the time its monotonic clock has
+/// skipped.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Clock {
     offset_ms: i64,
-    /// Milliseconds gained in a million.
+    /// Drift, in parts per million.
     drift: i64,
     since: Moment,
-    /// Milliseconds of sleep that the monotonic clock did not count.
+    /// Milliseconds of suspend that the monotonic clock did not count.
     left_out: u64,
 }
 
 impl Clock {
-    /// What both show.
+    /// Returns the readings of both clocks.
     pub fn now(&self, at: Moment) -> Now {
         let wall = UnixMillis(at.wall().0.saturating_add_signed(self.offset_at(at)));
         Now { wall, mono: MonoMillis(at.mono().0.saturating_sub(self.left_out)) }
     }
 
-    /// The moment at which the monotonic clock shows this, as far as it goes on.
+    /// Returns the moment at which the monotonic clock reaches `mono`, assuming no further pauses.
     pub const fn moment_of(&self, mono: MonoMillis) -> Moment {
         Moment::of_mono(MonoMillis(mono.0.saturating_add(self.left_out)))
     }
 
-    /// The monotonic clock stood still for so long, as some do while a device sleeps.
+    /// Pauses the monotonic clock for `ms`, as some systems do during a suspend.
     pub const fn leave_out(&mut self, ms: u64) {
         self.left_out = self.left_out.saturating_add(ms);
     }
 
-    /// Sets it: from now on it is this far from the true time.
+    /// Sets the wall clock's offset from true time.
     pub const fn set(&mut self, at: Moment, offset_ms: i64) {
         self.offset_ms = offset_ms;
         self.since = at;
     }
 
-    /// Lets it go faster or slower by so many milliseconds in a million.
+    /// Sets the drift, in parts per million.
     pub fn drift(&mut self, at: Moment, drift: i64) {
         self.offset_ms = self.offset_at(at);
         self.since = at;
         self.drift = drift;
     }
 
-    /// How far it is from the true time, in milliseconds.
+    /// Returns the offset from true time, in milliseconds.
     pub fn offset_at(&self, at: Moment) -> i64 {
         let gone = i64::try_from(at.since(self.since)).unwrap_or(i64::MAX);
         self.offset_ms.saturating_add(gone.saturating_mul(self.drift) / 1_000_000)

@@ -1,4 +1,4 @@
-//! For how long texts lie still although a way is open, by story.
+//! Per-scenario report of how long messages stall while a route is available.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -9,19 +9,19 @@ use tortalk_sim::{Keep, Outcome, Waited};
 
 use crate::{Arguments, again, each_seed, lock, report, table};
 
-/// The story of a seed: the one that was asked for, or each has its turn.
+/// Returns the requested scenario, or else one chosen round-robin by the seed.
 pub(crate) fn story(seed: u64, asked: Option<Story>) -> Story {
     let turn = usize::try_from(seed % Story::ALL.len() as u64).unwrap_or(0);
     asked.unwrap_or(Story::ALL[turn])
 }
 
-/// What came of one story.
+/// Accumulated results of one scenario.
 #[derive(Default)]
 struct Told {
     waited: Vec<Waited>,
-    /// The longest time that a text lay still, and in which seed.
+    /// The longest stall, and its seed.
     longest: (Option<u64>, u64),
-    /// The failed one with the smallest seed.
+    /// The failure with the lowest seed.
     failed: Option<Outcome>,
 }
 
@@ -38,7 +38,7 @@ impl Told {
     }
 }
 
-/// Tells many seeds' stories and prints a table; whether everything held.
+/// Runs the scenarios of many seeds and prints a table. Returns true if no invariant was violated.
 pub(crate) fn many(arguments: &Arguments) -> bool {
     let started = Instant::now();
     let asked = arguments.waits.flatten();
@@ -68,7 +68,7 @@ pub(crate) fn many(arguments: &Arguments) -> bool {
     failed.is_none()
 }
 
-/// Names the texts that lay still for too long.
+/// Prints the messages that stalled too long.
 pub(crate) fn print_late(outcome: &Outcome) {
     for (number, message) in outcome.messages.iter().enumerate() {
         if !message.waited.is_in_time() {

@@ -1,4 +1,4 @@
-//! What happened, a line each: hashed as it goes, its end kept.
+//! The event trace: one line per event, hashed incrementally, with the tail retained.
 
 use core::fmt::{self, Write as _};
 use std::collections::VecDeque;
@@ -8,18 +8,18 @@ use tortalk_model::hash;
 use crate::time::Moment;
 
 const LABEL: &[u8] = b"tortalk-sim/trace\0";
-/// Lines that are kept for a report.
+/// Number of trailing lines kept for a report.
 const LAST: usize = 50;
 
-/// A text of one line for each thing that happened.
+/// A log with one line per event.
 ///
-/// Two runs of one seed have the same text, byte for byte, and so the same hash.
+/// Two runs of the same seed produce identical text, and therefore the same hash.
 #[derive(Debug, Default)]
 pub(crate) struct Trace {
     hash: [u8; 32],
     lines: u64,
     last: VecDeque<String>,
-    /// Everything, where it was asked for.
+    /// The full text, if requested.
     whole: Option<String>,
 }
 
@@ -49,7 +49,7 @@ impl Trace {
         self.last.push_back(text);
     }
 
-    /// The hash over all lines, in hex: 16 digits are enough to tell runs apart.
+    /// Returns the hash of all lines as 16 hex digits, which is enough to tell runs apart.
     pub(crate) fn hash(&self) -> String {
         self.hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
     }
@@ -67,12 +67,12 @@ impl Trace {
     }
 }
 
-/// How much of a trace is kept.
+/// The amount of a trace to retain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Keep {
     /// Its hash and its last lines.
     #[default]
     Last,
-    /// All of it.
+    /// The full trace.
     Whole,
 }

@@ -1,44 +1,43 @@
-//! What must always hold, and how it is said that something did not.
+//! Invariants and their violations.
 
 use core::fmt;
 
 use crate::time::Moment;
 
-/// A promise that a simulation holds the machines to.
+/// An invariant that the simulation checks the state machines against.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Invariant {
-    /// What is said to a peer or shown to a person stands in the store (GSP-01).
+    /// Everything sent to a peer or shown to a user is already in the store (GSP-01).
     DiskBeforeWord,
-    /// A shown state is borne out: `delivered` means that the recipient's store
-    /// has the message, `handed` that the peer committed the envelope, `at relay`
-    /// that the relay has it (DLV-01, DLV-02, DLV-05).
+    /// A displayed state is true: `delivered` means that the recipient's store has the message,
+    /// `handed` that the peer committed the envelope, and `at relay` that the relay has it (DLV-01,
+    /// DLV-02, DLV-05).
     Evidence,
     /// A message is shown to its recipient once (GSP-27).
     OnceOnly,
-    /// What is shown was written, by that person, to this one, in these words
-    /// (SEA, DLV-06).
+    /// A displayed message was written by that sender, to this recipient, with this text (SEA,
+    /// DLV-06).
     Authentic,
-    /// What was accepted from the user is delivered once all is well, or the user
-    /// was told otherwise (GSP-02, GSP-19, GSP-21).
+    /// A message accepted from the user is delivered once failures end, or the user is told
+    /// otherwise (GSP-02, GSP-19, GSP-21).
     NothingLost,
-    /// A message goes on as soon as a way is open ([`crate::waits`]).
+    /// A message moves as soon as a route is available ([`crate::waits`]).
     GoesOn,
-    /// An envelope with ttl 0 goes to its recipient or a relay only (CAR-03), and
-    /// one that is spread goes out with less than what is kept (CAR-04).
+    /// An envelope with TTL 0 goes only to its recipient or a relay (CAR-03), and a forwarded one
+    /// has a lower TTL than the stored copy (CAR-04).
     NoSpreadAtZero,
-    /// Every table has a bound (LIM, CAR-16, REQ).
+    /// Every table is bounded (LIM, CAR-16, REQ).
     Bounded,
-    /// Nobody holds an envelope of a message that is done with once it has
-    /// expired (CAR-18, RLY-55, GSP-20).
+    /// No device holds an envelope of a finished message after it has expired (CAR-18, RLY-55,
+    /// GSP-20).
     PurgedInTheEnd,
-    /// The store and the machine do what they are there for: no fault of theirs,
-    /// no end without rest.
+    /// The store and the state machine neither fail internally nor livelock.
     Works,
 }
 
 impl Invariant {
-    /// One word for it, for reports and for choosing.
+    /// Returns its short name, for reports and selection.
     pub const fn word(self) -> &'static str {
         match self {
             Self::DiskBeforeWord => "disk-before-word",
@@ -61,16 +60,16 @@ impl fmt::Display for Invariant {
     }
 }
 
-/// Something that must hold did not.
+/// A violated invariant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Violation {
-    /// When, in virtual time.
+    /// Virtual time of the violation.
     pub at: Moment,
-    /// At which device, where it is one's.
+    /// The device concerned, if any.
     pub device: Option<usize>,
-    /// What did not hold.
+    /// The invariant that was violated.
     pub invariant: Invariant,
-    /// What was seen.
+    /// A description of what was observed.
     pub seen: String,
 }
 
@@ -84,7 +83,7 @@ impl fmt::Display for Violation {
     }
 }
 
-/// A [`Violation`] without its moment and place, which whoever drives knows.
+/// A [`Violation`] without time and device, which the caller adds.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Broken {
     pub(crate) invariant: Invariant,
@@ -101,5 +100,5 @@ impl Broken {
     }
 }
 
-/// What checks return.
+/// The result of a check.
 pub(crate) type Holds = Result<(), Broken>;

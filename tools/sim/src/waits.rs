@@ -1,26 +1,25 @@
-//! How long messages lie still although they could go on.
+//! Measurement of stalls: time in which a message could move but does not.
 
 use core::fmt;
 
 use crate::time::{Moment, SECOND};
 
-/// The longest that a message may lie still while a link is open to its recipient.
+/// Maximum stall while a link to the recipient is open.
 pub const BY_LINK_MAX_MS: u64 = 2 * SECOND;
-/// The longest that it may lie still while any way is open.
+/// Maximum stall while any route is available.
 pub const BY_ANY_MAX_MS: u64 = 10 * SECOND;
 
-/// For how long a message lay still at the most, in milliseconds; `None` where no
-/// such way was ever open.
+/// A message's longest stalls, in milliseconds; `None` if no such route was ever available.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Waited {
-    /// While a link with its recipient was open.
+    /// While a link to the recipient was open.
     pub by_link: Option<u64>,
-    /// While some way was open, a link or another.
+    /// While any route was available.
     pub by_any: Option<u64>,
 }
 
 impl Waited {
-    /// Whether it went on as soon as it has to.
+    /// Returns true if both stalls are within their limits.
     pub fn is_in_time(self) -> bool {
         self.by_link.is_none_or(|ms| ms <= BY_LINK_MAX_MS)
             && self.by_any.is_none_or(|ms| ms <= BY_ANY_MAX_MS)
@@ -35,25 +34,25 @@ impl fmt::Display for Waited {
     }
 }
 
-/// The ways that are open to a message at a moment.
+/// The routes available to a message at one moment.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Open {
     pub(crate) link: bool,
-    /// Any other.
+    /// Any route other than a link.
     pub(crate) other: bool,
 }
 
-/// One message that is not with its recipient yet.
+/// Stall tracker for a message that has not reached its recipient.
 #[derive(Debug, Default)]
 pub(crate) struct Still {
-    /// At which relay it lies.
+    /// The relay that holds it, if any.
     at: Option<usize>,
     by_link: Stretch,
     by_any: Stretch,
 }
 
 impl Still {
-    /// What is open to it from now on, and where it is.
+    /// Records the message's location and the routes available from now on.
     pub(crate) fn see(&mut self, at: Option<usize>, open: Open, now: Moment) {
         if core::mem::replace(&mut self.at, at) != at {
             self.moved(now);
@@ -62,7 +61,7 @@ impl Still {
         self.by_any.see(open.link || open.other, now);
     }
 
-    /// It is somewhere else, or nobody waits for it any more.
+    /// Ends the current stall, because the message has moved or is no longer awaited.
     pub(crate) fn moved(&mut self, now: Moment) {
         self.by_link.see(false, now);
         self.by_any.see(false, now);
@@ -73,7 +72,7 @@ impl Still {
     }
 }
 
-/// Times during which something was open without a break.
+/// Tracks the longest uninterrupted interval in which a route was available.
 #[derive(Debug, Default)]
 struct Stretch {
     since: Option<Moment>,

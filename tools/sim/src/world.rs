@@ -1,4 +1,4 @@
-//! The world: devices, what is between them, and one virtual time for all.
+//! The simulated world: devices, the network between them, and a shared virtual clock.
 
 mod cables;
 mod effects;
@@ -32,50 +32,50 @@ use crate::violation::{Broken, Holds, Invariant, Violation};
 use cables::{Cable, Loss};
 use relays::Calls;
 
-/// Things that may happen in one moment before it counts as no rest.
+/// Maximum number of events at one instant before it counts as a livelock.
 const RUSH_MAX: u64 = 2_000_000;
-/// A deadline of the machine is kept to this.
+/// Minimum delay until a state machine's next deadline.
 const REST_MS: u64 = 2;
-/// Before people meet, their devices settle.
+/// Time for devices to settle before users add each other.
 const FIRST_STEPS_MS: u64 = 20_000;
-/// How often it is looked whether everything has arrived.
+/// Interval between checks that everything has been delivered.
 const LOOK_EVERY: u64 = 6 * HOUR;
-/// How often everybody's tables are looked at.
+/// Interval between audits of table sizes.
 const AUDIT_EVERY: u64 = 3 * HOUR;
-/// Longer than any envelope lives, tolerance and the round hour included.
+/// Longer than any envelope's lifetime, including tolerance and rounding to the hour.
 const ALL_EXPIRED_AFTER: u64 = 16 * DAY;
 
-/// What is going to happen.
+/// A scheduled event.
 enum Happening {
-    /// A device deals with what came.
+    /// A device processes its inbox.
     Wake(usize),
-    /// A device's machine wants to be asked.
+    /// A state machine's deadline expires.
     Deadline(usize),
-    /// Something for a device's machine.
+    /// An input for a device's state machine.
     Tell(usize, Box<Input>),
-    /// The next packet of a way of a connection.
+    /// The next packet in one direction of a connection arrives.
     Arrive { cable: u64, from: usize },
-    /// A connection's clocks.
+    /// A connection's timeouts are checked.
     Look(u64),
-    /// A device tries to reach a relay.
+    /// A device tries to connect to a relay.
     CallRelay { device: usize, key: RelayKey, tries: u64 },
-    /// A try came to nothing.
+    /// An attempt to connect to a relay fails.
     NoRelay { device: usize, key: RelayKey, tries: u64 },
-    /// Something arrives at a relay.
+    /// A request arrives at a relay.
     AskRelay(CallId, Box<RelayAction>),
-    /// Something of a relay arrives at a device.
+    /// A relay's response arrives at a device.
     RelaySays(CallId, Box<RelayInput>),
-    /// A process that has crashed starts again.
+    /// A crashed process restarts.
     Start(usize),
-    /// A device that slept for so many milliseconds wakes up.
+    /// A device resumes after a suspend of `ms` milliseconds.
     WakeUp { device: usize, ms: u64, counted: bool },
-    /// Everybody's tables are looked at.
+    /// All devices' tables are audited.
     Audit,
-    /// Of the plan, by its number.
+    /// An incident of the plan, by index.
     Incident(usize),
 }
 
-/// Everything that there is.
+/// The complete simulation state.
 pub(crate) struct World {
     plan: Plan,
     now: Moment,
@@ -88,25 +88,25 @@ pub(crate) struct World {
     owners: Owners,
     cables: BTreeMap<u64, Cable>,
     next_cable: u64,
-    /// From one device to another, one way.
+    /// One-way partitions, as (sender, receiver).
     walls: BTreeSet<(usize, usize)>,
-    /// Nobody's device is to run.
+    /// True while all devices must stay off.
     all_off: bool,
-    /// What packets and beacons depend on.
+    /// Randomness for packets and beacons.
     net: Dice,
     pub(crate) ledger: Ledger,
-    /// Something that opens or closes ways has happened.
+    /// True if an event may have changed the available routes.
     ways_touched: bool,
-    /// Until when the newest key is valid that each device has shown to others.
+    /// Expiry of the newest key that each device has published.
     shown_keys: BTreeMap<usize, UnixMillis>,
-    /// Bytes that left on links.
+    /// Total bytes sent on links.
     bytes: u64,
     happenings: u64,
     commits: u64,
     _dir: TempDir,
 }
 
-/// Runs a plan to its end.
+/// Runs a plan to completion.
 pub fn run(plan: &Plan, keep: Keep) -> Outcome {
     let mut world = match World::new(plan, keep) {
         Ok(world) => world,
@@ -162,7 +162,7 @@ impl World {
         for device in 0..self.devices.len() {
             self.start(device)?;
         }
-        // Whoever has relays is known there first, so that cards name them.
+        // Let devices register with their relays first, so that their cards list them.
         self.run_until(Moment(FIRST_STEPS_MS))?;
         self.befriend()?;
         for (number, (at, _)) in self.plan.incidents.iter().enumerate() {
@@ -181,7 +181,7 @@ impl World {
         }
     }
 
-    /// Everybody adds those whom they know; some have their cards already.
+    /// Makes all users add their contacts, some with the card already known.
     fn befriend(&mut self) -> Result<(), Violation> {
         for friends in self.plan.friends.clone() {
             for (me, other) in [(friends.a, friends.b), (friends.b, friends.a)] {
@@ -246,7 +246,7 @@ impl World {
                 Ok(())
             }
             Happening::Start(device) => {
-                // It may be on already, or be meant to stay off.
+                // It may be running already, or be meant to stay off.
                 let starts = !self.devices[device].is_on() && !self.all_off;
                 if starts { self.start(device) } else { Ok(()) }
             }
@@ -276,7 +276,7 @@ impl World {
         }
     }
 
-    /// Tables have bounds, whoever fills them.
+    /// Checks that tables stay bounded, regardless of who fills them.
     fn audit(&mut self) -> Result<(), Violation> {
         self.queue.add(self.now + AUDIT_EVERY, Happening::Audit);
         self.ways_touched = true;
@@ -292,8 +292,8 @@ impl World {
         Ok(())
     }
 
-    /// Puts something into a device's inbox; it is dealt with soon, together with
-    /// what comes meanwhile.
+    /// Queues an input for a device. It is processed shortly, batched with any that arrive
+    /// meanwhile.
     fn tell(&mut self, device: usize, input: Input) {
         if self.devices[device].is_on() {
             self.devices[device].push(input);
@@ -369,7 +369,7 @@ impl World {
         Ok(())
     }
 
-    /// A relay that is no liar has had what it signed for.
+    /// Checks that an honest relay has committed what it signed for.
     fn at_relay(&mut self, id: &MessageId, key: &RelayKey, proof: &[u8]) -> Holds {
         let Some(number) = self.relays.iter().position(|relay| relay.key() == *key) else {
             return Err(Broken::new(Invariant::Evidence, "the evidence names an unknown relay"));
@@ -378,7 +378,7 @@ impl World {
         let proof = StorageProof::parse(proof).ok().filter(|proof| proof.holds_for(key));
         let has = proof.as_ref().is_some_and(|p| relay.committed.contains(&p.envelope_id));
         if let (Some(fate), Some(proof)) = (self.ledger.messages.get_mut(id), proof) {
-            // Perhaps one that was made for this relay's clock alone.
+            // It may have been sealed only for this relay's clock.
             fate.sealed.insert(proof.envelope_id);
         }
         if relay.has_lied || has {
@@ -389,8 +389,8 @@ impl World {
         Err(Broken::new(Invariant::Evidence, seen))
     }
 
-    /// Everybody at the same place hears a beacon, but for those who are linked
-    /// with its sender: their machine would ignore it.
+    /// Delivers a beacon to all devices in the same network, except those linked with the sender,
+    /// which would ignore it.
     fn beacon(&mut self, device: usize) {
         let (Some(address), Some(instance_id)) = (
             self.devices[device].address(),
@@ -418,7 +418,7 @@ impl World {
             && !self.is_blocked(sender, hearer)
     }
 
-    /// Whether nothing gets from one device to another.
+    /// Returns true if no packets get from one device to the other.
     fn is_blocked(&self, from: usize, to: usize) -> bool {
         let (a, b) = (self.devices[from].network(), self.devices[to].network());
         a.is_none() || a != b || self.walls.contains(&(from, to))
@@ -450,7 +450,7 @@ impl World {
         self.trace.note(self.now, line);
     }
 
-    /// Waits until everything is delivered, or the time for it is over.
+    /// Runs until everything is delivered or the deadline passes.
     fn converge(&mut self) -> Result<(), Violation> {
         loop {
             self.run_until((self.now + LOOK_EVERY).min(self.plan.converged_by))?;
@@ -473,8 +473,8 @@ impl World {
         }
     }
 
-    /// Takes states from the senders' stores: a change that was committed right
-    /// before a crash was never shown.
+    /// Reads states from the senders' stores, because a change committed just before a crash is
+    /// never shown.
     fn read_states(&mut self) -> Result<(), Violation> {
         let open: Vec<(MessageId, usize)> =
             self.ledger.undelivered().map(|(id, fate)| (*id, fate.from)).collect();
@@ -489,7 +489,7 @@ impl World {
         Ok(())
     }
 
-    /// Everybody is away until all envelopes have expired, then for a while back.
+    /// Stops all devices until every envelope has expired, then runs them for a while.
     fn expire(&mut self) -> Result<(), Violation> {
         self.all_off = true;
         for device in 0..self.devices.len() {
@@ -515,7 +515,7 @@ impl World {
         for device in &self.devices {
             let Some(core) = device.core() else { continue };
             for (id, fate) in &self.ledger.envelopes {
-                // Clocks that were wrong made some that live longer.
+                // Envelopes sealed under a wrong clock may live longer.
                 if fate.expires_at.saturating_add(EXPIRY_TOLERANCE) >= self.now.wall() {
                     continue;
                 }
@@ -534,7 +534,7 @@ impl World {
         Ok(())
     }
 
-    /// What became of each message.
+    /// Returns the result for each message.
     fn written(&self) -> Vec<Written> {
         let mut written = Vec::new();
         for fate in self.ledger.order.iter().filter_map(|id| self.ledger.messages.get(id)) {
@@ -568,8 +568,8 @@ impl World {
     }
 }
 
-/// A folder in memory where there is one: the disk's speed is of no interest
-/// here, and nothing of it outlives the simulation.
+/// Creates a temporary directory, in memory if possible: disk speed is irrelevant here, and nothing
+/// outlives the simulation.
 fn scratch() -> std::io::Result<TempDir> {
     let memory = std::path::Path::new("/dev/shm");
     let builder = || {

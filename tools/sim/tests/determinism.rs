@@ -1,4 +1,4 @@
-//! The same seed leads to the same trace, byte for byte.
+//! The same seed produces the same trace, byte for byte.
 
 use tortalk_sim::{Keep, swarm};
 

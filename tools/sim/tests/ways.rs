@@ -1,9 +1,8 @@
-//! What was written goes on as soon as a way is open: within 2 s over a link and
-//! 10 s over a relay, counted from the moment in which both ends could.
+//! A message moves as soon as a route is available: within 2 s over a link and 10 s over a relay,
+//! from the moment both ends are able to.
 //!
-//! Each case is what happens to people whose friends are away for weeks, whose
-//! clocks were wrong, or whose relay was restored. Alice writes to Bob; unless a
-//! case says otherwise they are never in one network and have one relay.
+//! The cases cover contacts who are offline for weeks, wrong clocks and restored relays. Alice
+//! writes to Bob; unless a case says otherwise, they never share a network and have one relay.
 
 use tortalk_mesh::DeliveryState;
 use tortalk_sim::measured::quiet;
@@ -14,21 +13,21 @@ use tortalk_sim::{Keep, Outcome, Plan};
 const ALICE: usize = 0;
 const BOB: usize = 1;
 
-/// How soon a message has to go on.
+/// Deadlines for a message to move.
 const OVER_LINK: u64 = 2 * SECOND;
 const OVER_RELAY: u64 = 10 * SECOND;
-/// A link whose other end answers nothing is given up after this.
+/// Timeout for a link whose peer does not respond.
 const SILENT_LINK: u64 = 60 * SECOND;
-/// A relay that is back is found again by then, and so is a neighbour.
+/// Time to rediscover a relay or a nearby peer that has come back.
 const FOUND: u64 = 3 * SECOND;
-/// How long a case waits for what has to come at once.
+/// Time for which a case waits for a message that should arrive immediately.
 const WATCHED: u64 = 20 * MINUTE;
 
-/// Relays' clocks that are wrong.
+/// Wrong relay clocks.
 const WRONG: [(&str, i64); 2] =
     [("in 1970", -(START.0 as i64)), ("a year behind", -365 * DAY as i64)];
 
-/// Alice and Bob, each with the relay, and what happens.
+/// Returns a plan with Alice, Bob, their relay and the given incidents.
 fn story(places: [usize; 2], mut incidents: Vec<(u64, Incident)>) -> Plan {
     let person = |place| Person { place: Some(place), relays: vec![0], ..Person::default() };
     let friends = vec![Friends { a: ALICE, b: BOB, cards: Cards::Exchanged }];
@@ -49,7 +48,7 @@ fn alice_writes(at: u64) -> (u64, Incident) {
     (at, Incident::Write { from: ALICE, to: BOB, len: 80 })
 }
 
-/// Bob's device is off.
+/// Returns an incident that switches Bob's device off for a period.
 fn bob_is_away(from: u64, until: u64) -> (u64, Incident) {
     let (point, gone_ms) = (CrashPoint::Idle, until - from);
     (from, Incident::Crash { device: BOB, point, gone_ms })
@@ -62,8 +61,8 @@ fn run_until(mut plan: Plan, end: u64) -> Outcome {
     outcome
 }
 
-/// Holds everything that was written to a bound after the moment in which both ends
-/// could; what is wrong, if something is.
+/// Checks that every message arrives within `bound` of `open`, the moment a route became available.
+/// Returns a description of the failure, if any.
 fn late(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
     let writes = plan.incidents.iter().filter(|(_, what)| matches!(what, Incident::Write { .. }));
     let count = writes.count();
@@ -87,7 +86,7 @@ fn late(case: &str, plan: Plan, open: u64, bound: u64) -> Option<String> {
     late.inspect(|late| println!("{late}"))
 }
 
-/// Nothing is late in any of the cases.
+/// Asserts that no case was late.
 fn in_time(cases: impl IntoIterator<Item = Option<String>>) {
     let late: Vec<String> = cases.into_iter().flatten().collect();
     assert!(late.is_empty(), "\n{}", late.join("\n"));
@@ -163,7 +162,8 @@ fn a_relay_gets_the_right_time() {
     in_time(cases);
 }
 
-/// Texts wait for Bob at the relay; then it goes on with an older database.
+/// Returns a plan in which the relay is restored from an older database while messages wait there
+/// for Bob.
 fn relay_restored(back: u64, what: RelayLoss) -> Plan {
     let restored = 3 * HOUR;
     apart(vec![
@@ -174,7 +174,7 @@ fn relay_restored(back: u64, what: RelayLoss) -> Plan {
     ])
 }
 
-/// An older copy, of the time between the two texts, and none.
+/// A backup taken between the two messages, and an empty database.
 const RESTORED: [(&str, RelayLoss); 2] =
     [("an older database", RelayLoss::Since(HOUR)), ("an empty database", RelayLoss::All)];
 
@@ -226,7 +226,7 @@ fn an_older_copy_of_a_profile_is_put_back() {
 
 #[test]
 fn a_key_was_renewed_while_somebody_slept() {
-    // Keys are renewed after seven days.
+    // Keys are rotated after seven days.
     let (asleep, ms) = (7 * DAY - 3 * HOUR, 9 * HOUR);
     let awake = asleep + ms;
     let case = |name: &str, sleepers: &[usize], bob_goes, counted| {
@@ -245,7 +245,7 @@ fn a_key_was_renewed_while_somebody_slept() {
         [
             case(&named("Alice slept"), &[ALICE], false, counted),
             case(&named("Alice slept and Bob went away"), &[ALICE], true, counted),
-            // Nobody missed anybody: their link is the one of the evening before.
+            // Neither side timed out, so the previous evening's link is still up.
             case(&named("both slept"), &[ALICE, BOB], false, counted),
         ]
     }));
@@ -256,7 +256,7 @@ fn a_link_takes_an_envelope_and_never_answers() {
     let swallow = |at, swallows| (at, Incident::Swallow { device: BOB, swallows });
     let written = HOUR + MINUTE;
     let by_relay = story([0, 0], vec![swallow(HOUR, true), alice_writes(written)]);
-    // What he has swallowed is gone; what comes on another link is not.
+    // The dropped envelope is lost, but one sent on another link is not.
     let incidents =
         vec![swallow(HOUR, true), alice_writes(written), swallow(written + SECOND, false)];
     let mut by_link = story([0, 0], incidents);
@@ -267,7 +267,7 @@ fn a_link_takes_an_envelope_and_never_answers() {
     ]);
 }
 
-/// The same without a relay, each with an onion service.
+/// Returns the same plan with onion services instead of a relay.
 fn over_tor(incidents: Vec<(u64, Incident)>) -> Plan {
     let mut plan = apart(incidents);
     for person in &mut plan.people {
@@ -316,7 +316,7 @@ fn a_message_waits_through_storage_key_changes_and_a_restore() {
         bob_is_away(HOUR, back),
         alice_writes(HOUR + MINUTE),
         (2 * HOUR, Incident::ChangeStorageKey { device: ALICE }),
-        // The copy has the earlier key.
+        // The backup has the earlier key.
         (2 * HOUR + MINUTE, Incident::PutBack { device: BOB }),
     ];
     in_time([late("over a relay", apart(incidents), back + FOUND, OVER_RELAY)]);

@@ -1,18 +1,17 @@
-//! What a store holds after the power went off, at every moment of a recorded run.
+//! Crash-consistency testing: checks a store after a power loss at every point of a recorded run.
 //!
-//! A program that owns a store is run under `strace`, which writes down what it
-//! asked the kernel to do with the files of its folder, and what it said in
-//! between. From that log follows, for every moment, what a disk may hold when
-//! the power goes off then: what was synced, and any part of what was not. Each
-//! such folder is made, opened with the real store and held against what the
-//! program had promised by then.
+//! A program that owns a store runs under `strace`, which logs its system calls on the files in its
+//! directory, interleaved with its own progress markers. The log determines what the disk may hold
+//! after a power loss at each point: everything that was synced, plus any subset of the rest. Each
+//! such disk image is built, opened with the real store, and checked against the commits that the
+//! program had acknowledged by then.
 //!
-//! - `log`: what strace wrote, as operations on files and notes
-//! - `disk`: what is durable, and what may be
-//! - `choice`: which part of the rest is there
-//! - `sweep`: all moments and choices, on all processors
+//! - `log`: parses strace output into file operations and markers
+//! - `disk`: models durable and pending data
+//! - `choice`: selects which pending operations survive
+//! - `sweep`: checks all crash points and variants in parallel
 //!
-//! A program that is to be swept implements [`Subject`] and calls [`main`].
+//! A program under test implements [`Subject`] and calls [`main`].
 
 mod choice;
 mod disk;
@@ -26,45 +25,48 @@ use std::process::{Command, ExitCode, Stdio};
 
 use options::{Mode, Options};
 
-/// A sentence for the person who ran the program.
+/// A human-readable error message.
 pub type Problem = String;
 
-/// The content before anything was stored.
+/// The content of an empty store.
 pub const NOTHING: &str = "nothing";
 
-/// A store with a piece of work.
+/// A store and a workload to test it with.
 pub trait Subject: Sync {
-    /// The word for it: "node".
+    /// Its name in reports, such as "node".
     const NAME: &'static str;
 
-    /// Works in an empty folder. Every commit goes through the diary. The same
-    /// every time, but for bytes that the database draws itself.
+    /// Runs the workload in an empty directory, making every commit through the journal. It must be
+    /// deterministic, except for random bytes that the database generates itself.
     ///
     /// # Errors
-    /// When the store does not do what it is asked to.
+    ///
+    /// If a store operation fails.
     fn work(folder: &Path, diary: &mut Diary) -> Result<(), Problem>;
 
-    /// Opens what is left in a folder, and says what the store holds: the text
-    /// that [`Diary::commit`] was given for it, or [`NOTHING`]. Then it commits
-    /// something, closes and opens the store again, and looks for that.
+    /// Opens the crashed directory and returns the store's content: the text given to
+    /// [`Diary::commit`], or [`NOTHING`]. Then verifies that a new commit survives closing and
+    /// reopening the store.
     ///
     /// # Errors
-    /// When the store reports damage, contradicts itself, or takes nothing new.
+    ///
+    /// If the store reports damage, is inconsistent, or accepts no new commit.
     fn check(folder: &Path) -> Result<String, Problem>;
 }
 
-/// What a working program says, between its system calls.
+/// Writes commit markers between the workload's system calls.
 #[derive(Debug)]
 pub struct Diary {
     commits: u64,
 }
 
 impl Diary {
-    /// Runs one transaction, its commit included, and promises that it holds once
-    /// that has returned. `content` reads what the store holds then.
+    /// Runs and commits one transaction, then marks it as durable. `content` reads the store's
+    /// resulting content.
     ///
     /// # Errors
-    /// Those of the two.
+    ///
+    /// Any error from either closure.
     pub fn commit<T>(
         &mut self,
         store: &mut T,
@@ -80,16 +82,16 @@ impl Diary {
     }
 }
 
-/// One line, one system call: so it has its place among the others.
+/// Writes a line with a single system call, so that it is ordered among the others.
 fn say(line: &str) -> Result<(), Problem> {
     let mut out = std::io::stdout().lock();
     let written = out.write_all(format!("{line}\n").as_bytes()).and_then(|()| out.flush());
     written.map_err(|error| format!("the diary: {error}"))
 }
 
-/// The whole program: works when it is told to, and else records itself working
-/// and sweeps the log. Exit code 1 means that a store broke a promise, 2 that the
-/// program could not find out.
+/// Entry point. Runs the workload if told to; otherwise records itself running the workload and
+/// sweeps the log. Exit code 1 means that the store broke a guarantee, and 2 that the check could
+/// not be carried out.
 pub fn main<S: Subject>() -> ExitCode {
     let outcome = Options::parse(std::env::args().skip(1)).and_then(|mode| match mode {
         Mode::Work(folder) => S::work(&folder, &mut Diary { commits: 0 }).map(|()| true),
@@ -109,10 +111,10 @@ pub fn main<S: Subject>() -> ExitCode {
     }
 }
 
-/// Runs the work under strace.
+/// Runs the workload under strace.
 fn record() -> Result<log::Log, Problem> {
     let scratch = crate::folder_in_memory();
-    // The paths in the trace are compared with this one.
+    // Paths in the trace are compared with this one.
     let root = scratch.path().canonicalize().map_err(|e| format!("the folder: {e}"))?;
     let (folder, trace) = (root.join("store"), root.join("trace"));
     std::fs::create_dir(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;

@@ -1,30 +1,31 @@
-//! A disk that fails: `strace` has system calls of one thread end with an error, so that the code
-//! under test, SQLite included, meets the fault as it would at somebody's home.
+//! Disk failure injection. `strace` makes one thread's system calls fail, so that the code under
+//! test, including SQLite, sees the error as it would in the field.
 
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
 use crate::programs::started;
 
-/// What is wrong with the disk.
+/// The kind of disk failure.
 #[derive(Debug, Clone, Copy)]
 pub enum Fault {
-    /// A database finds no room for what it writes.
+    /// Database writes fail with `ENOSPC`.
     Full,
-    /// What a database writes ends with an error of the device.
+    /// Database writes fail with `EIO`.
     Broken,
-    /// So many files and folders are synced, and none after them.
+    /// This many syncs of files and directories succeed, and all later ones fail.
     SyncsLeft(u32),
 }
 
-/// The disk fails for the thread that made this, until it is dropped.
+/// Makes the disk fail for the creating thread until dropped.
 #[derive(Debug)]
 pub struct Failing(Child);
 
-/// Lets the disk fail. `None` without `strace`, as with [`started`].
+/// Injects a disk failure. Returns `None` if `strace` is missing, as [`started`] does.
 ///
 /// # Panics
-/// Where this process may not be traced.
+///
+/// If this process cannot be traced.
 #[track_caller]
 #[must_use]
 pub fn failing(fault: Fault) -> Option<Failing> {
@@ -55,11 +56,11 @@ impl Drop for Failing {
     }
 }
 
-/// The number of this thread, which the children of this process may trace from now on.
+/// Allows this process's children to trace it, and returns the current thread id.
 #[cfg(target_os = "linux")]
 fn traceable_thread() -> std::io::Result<String> {
     use rustix::process::{PTracer, getpid, set_ptracer};
-    // Only a kernel with Yama wants to be told, and others refuse the call.
+    // Only kernels with Yama need this call; others reject it.
     let _without_yama = set_ptracer(PTracer::ProcessID(getpid()));
     let path = std::fs::read_link("/proc/thread-self")?;
     Ok(path.file_name().unwrap_or_default().to_string_lossy().into_owned())

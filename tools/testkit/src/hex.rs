@@ -1,27 +1,28 @@
-//! Bytes as lower-case hexadecimal text, for vectors and assertions.
+//! Lower-case hex encoding, for vectors and assertions.
 
 use data_encoding::HEXLOWER;
 
-/// Lower-case hexadecimal text of `bytes`.
+/// Encodes `bytes` as lower-case hex.
 pub fn encode(bytes: impl AsRef<[u8]>) -> String {
     HEXLOWER.encode(bytes.as_ref())
 }
 
-/// The bytes of lower-case hexadecimal text.
+/// Decodes lower-case hex.
 ///
 /// # Panics
-/// When `text` is not lower-case hexadecimal: a test that names such text is
-/// wrong.
+///
+/// If `text` is not lower-case hex, which is a bug in the test.
 pub fn decode(text: &str) -> Vec<u8> {
     HEXLOWER
         .decode(text.as_bytes())
         .unwrap_or_else(|error| panic!("`{text}` is not lower-case hexadecimal: {error}"))
 }
 
-/// The `N` bytes of lower-case hexadecimal text.
+/// Decodes lower-case hex into `N` bytes.
 ///
 /// # Panics
-/// As [`decode`], and when the text is not of exactly `N` bytes.
+///
+/// As [`decode`], and if the result is not exactly `N` bytes long.
 pub fn array<const N: usize>(text: &str) -> [u8; N] {
     let bytes = decode(text);
     let len = bytes.len();

@@ -1,12 +1,13 @@
-//! Folders for tests that commit thousands of times and ask nothing about the disk.
+//! Directories for tests that commit thousands of times and do not test the disk.
 
 use tempfile::TempDir;
 
-/// A temporary folder in memory, where a sync costs nothing; an ordinary one where the system has
-/// no such place or, as in many containers, only a small one.
+/// Creates a temporary directory in memory, where fsync is free. Falls back to an ordinary one if
+/// the system has no tmpfs or, as in many containers, only a small one.
 ///
 /// # Panics
-/// Where no folder can be made at all.
+///
+/// If no directory can be created.
 pub fn folder_in_memory() -> TempDir {
     #[cfg(target_os = "linux")]
     {

@@ -1,14 +1,13 @@
-//! Runs a test in a network of its own, so that nothing of it is ever sent on a
-//! network of this machine.
+//! Runs a test in its own network namespace, so that it never sends on the host's networks.
 
 use std::io::{Read as _, Write as _};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// Set in the copy of the test program that runs inside the namespace.
+/// Environment variable set in the test process inside the namespace.
 const INSIDE: &str = "TORTALK_TEST_INSIDE_NAMESPACE";
 
-/// Two joined interfaces, `ta0` with an IPv4 address, in a network without a way out.
+/// Creates an isolated veth pair, with an IPv4 address on `ta0`.
 const SET_UP: &str = "ip link set lo up \
     && ip link add ta0 type veth peer name ta1 \
     && ip addr add 10.77.0.1/24 dev ta0 \
@@ -16,15 +15,15 @@ const SET_UP: &str = "ip link set lo up \
     && ip -6 addr add fe80::7702/64 dev ta1 nodad \
     && ip link set ta0 up && ip link set ta1 up";
 
-/// Whether this process was started by [`run`].
+/// Returns true if this process was started by [`run`].
 pub fn is_inside() -> bool {
     std::env::var_os(INSIDE).is_some()
 }
 
-/// Runs one test of this program, by its full name, inside a new namespace.
+/// Runs one test of this binary, given by its full name, in a new namespace.
 ///
-/// Where no namespace can be made, the test is skipped with a line that is seen
-/// even when every test passes.
+/// If no namespace can be created, the test is skipped with a notice that is visible even when all
+/// tests pass.
 pub fn run(test: &str) {
     let program = std::env::current_exe().expect("this test program");
     for flags in ["-n", "-rn"] {
@@ -46,7 +45,7 @@ pub fn run(test: &str) {
         assert!(text.contains("1 passed"), "no such test: {test}\n{text}\n{errors}");
         return;
     }
-    // The harness would keep what the print macros write.
+    // The test harness would capture the output of the print macros.
     writeln!(std::io::stderr(), "skipped 1 test: {test} (no network namespace can be made here)")
         .expect("stderr is open");
 }
@@ -67,21 +66,21 @@ fn is_up(name: &str, is_ipv6: bool) -> bool {
     all.iter().any(|one| one.name == name && one.is_oper_up() && one.ip().is_ipv6() == is_ipv6)
 }
 
-/// Changes the network inside the namespace.
+/// Runs `ip` inside the namespace.
 pub fn ip(arguments: &[&str]) {
     assert!(is_inside(), "only in a network of our own");
     let status = Command::new("ip").args(arguments).status().expect("ip was there before");
     assert!(status.success(), "ip {arguments:?}");
 }
 
-/// Another machine at the far end of the cable: `10.77.0.254`, the gateway of `ta0`.
+/// A host at the far end of the veth pair: `10.77.0.254`, the gateway of `ta0`.
 pub struct Router(Child);
 
 impl Router {
-    /// Plugs it in. Nobody has spoken with it yet.
+    /// Starts and connects the router. It is not in the neighbour cache yet.
     pub fn start() -> Self {
         assert!(is_inside(), "only in a network of our own");
-        // It ends with its input, whatever becomes of the test.
+        // The process exits when its stdin closes, however the test ends.
         let mut process = Command::new("unshare")
             .args(["-n", "sh", "-c", "echo && exec cat"])
             .stdin(Stdio::piped())
@@ -102,7 +101,7 @@ impl Router {
         router
     }
 
-    /// Another cable between this machine and it.
+    /// Adds another veth pair between this host and the router.
     pub fn plug_in(&self, here: &str, there: &str) {
         let far = self.0.id().to_string();
         ip(&["link", "add", here, "type", "veth", "peer", "name", there, "netns", &far]);
@@ -110,13 +109,13 @@ impl Router {
         self.run(&format!("ip link set {there} up"));
     }
 
-    /// Puts another machine with the same address in its place, which speaks first.
+    /// Simulates a different host with the same IP address, which sends the first packet.
     pub fn swap(&self, link_address: &str) {
         self.run(&format!("ip link set ta1 address {link_address} && ip neigh flush dev ta1"));
         self.run("bash -c 'echo > /dev/udp/10.77.0.1/9'");
     }
 
-    /// Does something there.
+    /// Runs a script in the router's namespace.
     pub fn run(&self, script: &str) {
         let status = self.command(script).status().expect("nsenter comes with unshare");
         assert!(status.success(), "{script}");

@@ -1,7 +1,8 @@
-/// Whether `part` is somewhere in `bytes`: for tests that look for a secret in many files.
+/// Returns true if `bytes` contains `part`. For tests that search many files for a secret.
 ///
 /// # Panics
-/// When `part` is empty, as that would be everywhere.
+///
+/// If `part` is empty, because it would always match.
 #[track_caller]
 pub fn holds(bytes: &[u8], part: &[u8]) -> bool {
     assert!(!part.is_empty(), "nothing is looked for");

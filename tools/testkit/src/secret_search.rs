@@ -1,4 +1,4 @@
-//! A search of everything in a folder for a secret, however it was written down.
+//! Searches a directory for a secret in any common encoding.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,8 +8,8 @@ use data_encoding::{BASE32, BASE32HEX, BASE64, BASE64URL, Encoding, HEXLOWER, HE
 
 use crate::holds;
 
-/// The files in which a secret is found, and how it is written there. Shows that
-/// the search works, before it is believed.
+/// Returns the files that contain a secret, with its encoding. First verifies the search with a
+/// canary.
 pub fn search(dir: &Path, secret: &[u8]) -> Vec<(PathBuf, &'static str)> {
     plant_and_find(dir);
     find(dir, secret)
@@ -33,7 +33,7 @@ pub fn contents(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
     all
 }
 
-/// Writes a canary down in each way; each has to be found.
+/// Plants a canary in each encoding and asserts that each is found.
 fn plant_and_find(dir: &Path) {
     let canary: Vec<u8> = (0..32).map(|i| i * 7 + 3).collect();
     let mut planted = Vec::new();
@@ -80,8 +80,8 @@ const ENCODINGS: [(&str, Option<Encoding>); 7] = [
     ("base64url", Some(BASE64URL)),
 ];
 
-/// What a secret looks like inside longer encoded bytes, wherever it begins in
-/// them: the characters that depend on nothing else.
+/// Returns a secret's encoded forms at every alignment, trimmed to the characters that do not
+/// depend on surrounding bytes.
 fn forms(alphabet: &Encoding, secret: &[u8]) -> Vec<Vec<u8>> {
     let bits = alphabet.bit_width();
     let form = |before: usize| {

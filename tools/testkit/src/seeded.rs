@@ -1,18 +1,17 @@
-//! Repeatable randomness.
+//! Deterministic randomness.
 
 use tortalk_model::entropy::Entropy;
 use tortalk_model::hash;
 
 const LABEL: &[u8] = b"tortalk-testkit/stream\0";
 
-/// A stream of bytes that depends on a seed alone.
+/// A byte stream determined by a seed.
 ///
-/// **For tests and the simulator only.** The seed is usually a small number, so
-/// nothing made with it is secret.
+/// **For tests and the simulator only.** The seed is usually a small number, so nothing derived
+/// from it is secret.
 ///
-/// Block `i` of the stream is keyed BLAKE2b-256 with the seed as the key over a
-/// label and `i` as 8 big-endian bytes. How the stream is cut into calls of
-/// `fill` does not matter.
+/// Block `i` of the stream is keyed BLAKE2b-256, with the seed as the key, over a label and `i` as
+/// 8 big-endian bytes. The stream does not depend on how it is split across calls to `fill`.
 #[derive(Debug, Clone)]
 pub struct Seeded {
     key: [u8; 32],
@@ -22,16 +21,14 @@ pub struct Seeded {
 }
 
 impl Seeded {
-    /// A stream from a number: the key is the number as 8 big-endian bytes and
-    /// then 24 zeros.
+    /// Creates a stream whose key is `seed` as 8 big-endian bytes followed by 24 zeros.
     pub fn new(seed: u64) -> Self {
         let mut key = [0; 32];
         key[..8].copy_from_slice(&seed.to_be_bytes());
         Self::from_key(key)
     }
 
-    /// A stream from bytes of any length: the key is their hash. A test's own
-    /// name makes a good seed.
+    /// Creates a stream whose key is the hash of `seed`. A test's name makes a good seed.
     pub fn from_bytes(seed: &[u8]) -> Self {
         Self::from_key(hash::labelled(LABEL, &[seed]))
     }

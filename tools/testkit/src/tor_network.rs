@@ -20,18 +20,18 @@ use std::{env, thread};
 use crate::programs::pass_over;
 pub use control::Control;
 
-/// Below the ports that systems give to connections of their own.
+/// Port range to allocate from, below the systems' ephemeral ports.
 const FIRST_PORTS: std::ops::Range<u16> = 21_000..32_700;
-/// What one network has, a few that it does not use included.
+/// Number of ports per network, including a few unused ones.
 const PORTS: u16 = 100;
-/// Its last port: held until the others are in use.
+/// Offset of the last port, which is held as a reservation until the others are bound.
 const GUARD: u16 = PORTS - 1;
-/// Where the onion service and [`TorNetwork::echo`] are.
+/// Port offset of [`TorNetwork::echo`], which also backs the onion service.
 const ECHO: u16 = 5;
 
-/// A Tor network of seven processes: authorities, relays, an exit that leads to this machine
-/// alone, a client, and an onion service. All test programs of one `cargo test` have the same, and
-/// it ends with that; a program that was started otherwise has its own.
+/// A Tor network of seven processes: authorities, relays, an exit that leads only to this host, a
+/// client and an onion service. All test binaries of one `cargo test` share it, and it stops when
+/// cargo exits. A binary started otherwise gets its own.
 #[derive(Debug)]
 pub struct TorNetwork {
     folder: PathBuf,
@@ -39,24 +39,25 @@ pub struct TorNetwork {
     onion: String,
 }
 
-/// Why there is no network.
+/// The reason no network is available.
 #[derive(Debug)]
 enum NoNetwork {
-    /// This machine has no Tor.
+    /// Tor is not installed.
     Lacking(String),
-    /// It did not come up.
+    /// The network failed to start.
     Failed(String),
 }
 
 impl TorNetwork {
-    /// The network of this test process. The first call starts it, which takes about 20 s; the
-    /// others wait for that.
+    /// Returns this test process's network. The first call starts it, which takes about 20 s; other
+    /// callers block meanwhile.
     ///
-    /// `None` where Tor is missing: the test that asked is named as skipped, and returns.
+    /// If Tor is missing, reports the calling test as skipped and returns `None`; the test should
+    /// then return.
     ///
     /// # Panics
-    /// When the network does not come up, and where Tor is missing and every test has to run
-    /// (`CI=true`).
+    ///
+    /// If the network fails to start, or Tor is missing while `CI=true`.
     #[track_caller]
     pub fn shared() -> Option<&'static Self> {
         static SHARED: OnceLock<Result<TorNetwork, NoNetwork>> = OnceLock::new();
@@ -75,7 +76,7 @@ impl TorNetwork {
         let owner = owner();
         let folder = env::temp_dir().join(format!("tortalk-tornet-{owner}"));
         fs::create_dir_all(&folder).map_err(failed)?;
-        // Others who come now wait here, and find it running.
+        // Concurrent processes block here, and then find the network running.
         let mut ports = File::options()
             .create(true)
             .truncate(false)
@@ -108,7 +109,7 @@ impl TorNetwork {
         match started.status.code() {
             Some(0) => {}
             code => {
-                // Nothing was started, so that nobody else will delete it.
+                // Nothing was started, so no other process will delete the directory.
                 if matches!(code, Some(4 | 5)) && chosen.is_empty() {
                     fs::remove_dir_all(&folder).map_err(failed)?;
                 }
@@ -125,62 +126,65 @@ impl TorNetwork {
         Ok(network)
     }
 
-    /// What another Tor needs in its configuration to be in this network and in no other. It can
-    /// reach addresses of this machine through the exit, too.
+    /// Returns the torrc lines that make another Tor join this network and no other. That Tor can
+    /// also reach this host's addresses through the exit.
     pub fn torrc(&self) -> String {
-        // The short descriptors leave out that an exit leads to private addresses.
+        // Microdescriptors omit that an exit allows private addresses.
         format!("%include {}\nUseMicrodescriptors 0\n", self.join().display())
     }
 
-    /// The file that the first line of [`TorNetwork::torrc`] includes.
+    /// Returns the file that the first line of [`TorNetwork::torrc`] includes.
     pub fn join(&self) -> PathBuf {
         self.folder.join("join.inc")
     }
 
-    /// The SOCKS port of the network's client, with extended errors.
+    /// Returns the SOCKS port of the network's client, with extended errors.
     pub fn socks(&self) -> SocketAddr {
         self.port(0)
     }
 
-    /// Another SOCKS port of the same client, as most people's Tor has it: without extended errors.
+    /// Returns a second SOCKS port of that client, without extended errors, as in most Tor
+    /// installations.
     pub fn socks_plain(&self) -> SocketAddr {
         self.port(3)
     }
 
-    /// A third one, a Unix socket, with extended errors.
+    /// Returns a third SOCKS port, a Unix socket with extended errors.
     pub fn socks_unix(&self) -> PathBuf {
         self.folder.join("nodes/client/socks")
     }
 
-    /// The control port of the same client.
+    /// Returns the control port of that client.
     pub fn control(&self) -> SocketAddr {
         self.port(1)
     }
 
-    /// The cookie that opens the control port.
+    /// Returns the path of the control port's authentication cookie.
     pub fn cookie(&self) -> PathBuf {
         self.folder.join("nodes/client/data/control_auth_cookie")
     }
 
-    /// Speaks with the control port.
+    /// Connects to the control port.
     ///
     /// # Panics
-    /// When Tor does not let us in.
+    ///
+    /// If authentication fails.
     pub fn speak(&self) -> Control {
         Control::open(self.control(), &self.cookie())
     }
 
-    /// Sends back whatever it is sent. The exit leads to it, and so does [`TorNetwork::onion`].
+    /// Returns the address of an echo server, reachable through the exit and through
+    /// [`TorNetwork::onion`].
     pub fn echo(&self) -> SocketAddr {
         self.port(ECHO)
     }
 
-    /// Host name and port of an onion service, behind which is [`TorNetwork::echo`].
+    /// Returns the host name and port of the onion service in front of [`TorNetwork::echo`].
     pub fn onion(&self) -> (&str, u16) {
         (&self.onion, 80)
     }
 
-    /// Keys, logs and process ids of everything that runs here.
+    /// Returns the directory with the keys, logs and process ids of all the network's processes.
     pub fn folder(&self) -> &Path {
         &self.folder
     }
@@ -190,7 +194,7 @@ impl TorNetwork {
     }
 }
 
-/// With whose end the network ends: cargo's, where it runs the tests.
+/// Returns the process whose exit stops the network: cargo, if it is running the tests.
 fn owner() -> u32 {
     #[cfg(unix)]
     if env::var_os("CARGO").is_some() {
@@ -199,12 +203,12 @@ fn owner() -> u32 {
     process::id()
 }
 
-/// The first of [`PORTS`] ports that are free, and the one that keeps others who look from taking
-/// the same.
+/// Finds [`PORTS`] consecutive free ports. Returns the first, and a listener that reserves the
+/// range against concurrent searches.
 fn free_ports() -> Result<(u16, TcpListener), NoNetwork> {
     let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
     let ranges = FIRST_PORTS.len() / usize::from(PORTS);
-    // Test processes that start together begin at different places.
+    // Concurrent test processes start searching at different offsets.
     let begin = usize::try_from(process::id()).expect("32 bits") % ranges;
     let mut firsts = FIRST_PORTS.step_by(PORTS.into()).cycle().skip(begin).take(ranges);
     let free = |first: u16| {
@@ -216,7 +220,7 @@ fn free_ports() -> Result<(u16, TcpListener), NoNetwork> {
     })
 }
 
-/// Sends back what comes. While another test program does that, its end is waited for.
+/// Runs an echo server. If another test binary holds the port, waits for it to exit.
 fn answer_at(address: SocketAddr) {
     let listen = move || TcpListener::bind(address).ok();
     let mut listener = listen();

@@ -1,9 +1,9 @@
-//! The files in `spec/vectors/`: one JSON file per object of the spec.
+//! The test vectors in `spec/vectors/`: one JSON file per object of the spec.
 //!
-//! A test generates its vectors, hands them to [`check`] with a function that
-//! runs one of them, and the file is compared with what was generated. With
-//! `UPDATE_VECTORS=1` in the environment the file is written first. What runs is
-//! always what the *file* says, because that is what other implementations read.
+//! A test generates its vectors and passes them to [`check`], with a function that runs one vector.
+//! The file is compared with the generated vectors; with `UPDATE_VECTORS=1` in the environment it
+//! is written first. The vectors that run always come from the *file*, because that is what other
+//! implementations read.
 //!
 //! ```no_run
 //! use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
@@ -30,38 +30,37 @@ use serde_json::Value;
 
 use crate::hex;
 
-/// What an implementation must say about a vector: `ok`, or the layer that must
-/// refuse it.
+/// The required result for a vector: `ok`, or the layer that must reject it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
     /// Accepted.
     Ok,
-    /// The bytes are not the layout.
+    /// The bytes do not match the layout.
     Decode,
-    /// The bytes were parsed and break a rule.
+    /// The bytes parse but violate a rule.
     Rule,
     /// A signature, proof or stamp is not valid.
     Signature,
     /// The seal does not open.
     Seal,
-    /// It opened and is meant for somebody else.
+    /// The seal opens, but the message is for another recipient.
     Audience,
-    /// Valid, and refused by choice.
+    /// Valid, but rejected by policy.
     Policy,
 }
 
-/// What running a vector gave.
+/// The result of running a vector.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Outcome {
     /// Accepted, or the layer that refused.
     pub verdict: Verdict,
-    /// What was computed, compared only when the vector has an `output`.
+    /// Computed values, compared only if the vector has an `output`.
     pub output: BTreeMap<String, Value>,
 }
 
 impl Outcome {
-    /// Accepted; add computed fields with [`Outcome::hex`] and its like.
+    /// Returns an accepting outcome. Add computed fields with [`Outcome::hex`] and similar methods.
     pub const fn ok() -> Self {
         Self { verdict: Verdict::Ok, output: BTreeMap::new() }
     }
@@ -86,7 +85,7 @@ impl From<Verdict> for Outcome {
     }
 }
 
-/// One case.
+/// A test vector.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Vector {
@@ -94,24 +93,24 @@ pub struct Vector {
     pub id: String,
     /// The requirements that the case tests.
     pub req: Vec<String>,
-    /// What the case shows, in a sentence.
+    /// A one-sentence description of the case.
     pub comment: String,
     /// Named inputs; bytes are lower-case hexadecimal text.
     pub input: BTreeMap<String, Value>,
-    /// What must come out.
+    /// The expected verdict.
     pub expect: Verdict,
-    /// What must be computed, for cases that compute something.
+    /// Expected values, for cases that compute something.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub output: BTreeMap<String, Value>,
 }
 
 impl Vector {
-    /// A case that must be accepted.
+    /// Creates a case that must be accepted.
     pub fn ok(id: &str, req: &[&str], comment: &str) -> Self {
         Self::refused(id, req, comment, Verdict::Ok)
     }
 
-    /// A case that must be refused at the layer `expect`.
+    /// Creates a case that must be rejected at the layer `expect`.
     pub fn refused(id: &str, req: &[&str], comment: &str, expect: Verdict) -> Self {
         Self {
             id: id.to_owned(),
@@ -138,8 +137,9 @@ impl Vector {
     /// Adds a number to the input.
     ///
     /// # Panics
-    /// Over 2^53 − 1, which not every JSON reader takes exactly: use
-    /// [`Vector::hex`] for such values.
+    ///
+    /// Above 2^53 − 1, which not every JSON parser represents exactly. Use [`Vector::hex`] for such
+    /// values.
     #[must_use]
     pub fn number(self, name: &str, number: u64) -> Self {
         assert!(number < 1 << 53, "{name} = {number} is no exact JSON number everywhere");
@@ -153,47 +153,51 @@ impl Vector {
         self
     }
 
-    /// Adds bytes to what must be computed.
+    /// Adds bytes to the expected output.
     #[must_use]
     pub fn gives_hex(self, name: &str, bytes: impl AsRef<[u8]>) -> Self {
         self.gives(name, hex::encode(bytes))
     }
 
-    /// Adds any JSON value to what must be computed.
+    /// Adds any JSON value to the expected output.
     #[must_use]
     pub fn gives(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.output.insert(name.to_owned(), value.into());
         self
     }
 
-    /// The bytes of an input.
+    /// Returns an input as bytes.
     ///
     /// # Panics
-    /// When it is absent or not hexadecimal text.
+    ///
+    /// If it is absent or not hex.
     pub fn bytes(&self, name: &str) -> Vec<u8> {
         hex::decode(self.str(name))
     }
 
-    /// The `N` bytes of an input.
+    /// Returns an input as `N` bytes.
     ///
     /// # Panics
-    /// When it is absent, not hexadecimal text, or of another length.
+    ///
+    /// If it is absent, not hex, or of another length.
     pub fn array<const N: usize>(&self, name: &str) -> [u8; N] {
         hex::array(self.str(name))
     }
 
-    /// The text of an input.
+    /// Returns an input as text.
     ///
     /// # Panics
-    /// When it is absent or not text.
+    ///
+    /// If it is absent or not a string.
     pub fn str(&self, name: &str) -> &str {
         self.get(name).as_str().unwrap_or_else(|| panic!("{}: `{name}` is no text", self.id))
     }
 
-    /// The number of an input.
+    /// Returns an input as a number.
     ///
     /// # Panics
-    /// When it is absent or not a whole number.
+    ///
+    /// If it is absent or not an integer.
     pub fn u64(&self, name: &str) -> u64 {
         self.get(name).as_u64().unwrap_or_else(|| panic!("{}: `{name}` is no number", self.id))
     }
@@ -211,16 +215,17 @@ struct File {
     vectors: Vec<Vector>,
 }
 
-/// Writes (`UPDATE_VECTORS=1`) or compares `spec/vectors/<file_name>`, then runs
-/// every vector of the file.
+/// Writes (`UPDATE_VECTORS=1`) or compares `spec/vectors/<file_name>`, then runs every vector in
+/// the file.
 ///
-/// The file's `object` is `file_name` without its ending; `about` is a sentence
-/// that says how to run its vectors.
+/// The file's `object` is `file_name` without its extension; `about` is a sentence that explains
+/// how to run its vectors.
 ///
 /// # Panics
-/// When two ids are the same, when fewer vectors are negative than positive,
-/// when the file is not what was generated, and with the list of all vectors
-/// whose outcome is not the expected one.
+///
+/// If two ids are equal, if there are fewer negative than positive vectors, if the file differs
+/// from the generated vectors, or if any vector has an unexpected outcome (all such vectors are
+/// listed).
 pub fn check(
     file_name: &str,
     about: &str,
@@ -232,7 +237,7 @@ pub fn check(
     check_at(&path, about, generated, run, update);
 }
 
-/// The folder of the vector files.
+/// Returns the directory of the vector files.
 pub fn directory() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../spec/vectors")
 }
@@ -307,8 +312,7 @@ fn difference(file: &File, generated: &File) -> String {
     text
 }
 
-/// The same value with the names of every object in order, whatever features
-/// the JSON library was built with.
+/// Sorts the keys of every object, regardless of the JSON library's features.
 fn sorted(value: Value) -> Value {
     match value {
         Value::Array(items) => Value::Array(items.into_iter().map(sorted).collect()),

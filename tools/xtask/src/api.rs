@@ -105,7 +105,7 @@ fn export(root: &Path, commit: &str, work: &Path) -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-/// The folder names of the library crates of a workspace.
+/// Returns the directory names of a workspace's library crates.
 fn libraries(workspace: &Path) -> Outcome<BTreeSet<String>> {
     let crates = workspace.join("crates");
     let entries = fs::read_dir(&crates).map_err(|error| at(&crates, &error))?;

@@ -1,8 +1,8 @@
-//! `cargo xtask drop-checks`: does a requirement's test notice that its check is gone?
+//! `cargo xtask drop-checks`: verifies that a requirement's test fails when its check is removed.
 //!
-//! A check in code is an `if` directly below its mark. For each requirement
-//! drawn, a copy of the tree gets `if false && (…)` at every such place, and the
-//! tests marked with the same id must fail. That they pass before is seen first.
+//! A check is an `if` directly below a `req:` tag. For each sampled requirement, every such
+//! condition becomes `if false && (…)` in a copy of the tree, and the tests tagged with the same id
+//! must fail. The tests are first confirmed to pass on the unmodified copy.
 
 mod scratch;
 pub(crate) mod sites;
@@ -35,7 +35,7 @@ pub(crate) struct Options {
     list: bool,
 }
 
-/// A requirement whose check can be removed, and the tests that should notice.
+/// A requirement whose check can be removed, with the tests that should detect it.
 struct Candidate {
     sites: BTreeSet<Site>,
     tests: BTreeSet<Test>,
@@ -72,19 +72,19 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Ok(if survivors == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// What happened when a check was gone.
+/// The test result with a check removed.
 enum Verdict {
-    /// This test failed, as it should.
+    /// This test failed, as expected.
     Fails(String),
     Passes,
     DoesNotBuild,
     DoesNotEnd,
-    /// A test fails, hangs or is missing with the check in place.
+    /// A test fails, hangs or is missing even with the check in place.
     FailsAlready,
 }
 
 impl Verdict {
-    /// Whether the test did its work, which test, and a word for the table.
+    /// Returns whether the removal was detected, the test names, and a label for the table.
     fn describe(self, tests: &BTreeSet<Test>) -> (bool, String, &'static str) {
         match self {
             Self::Fails(test) => (true, test, "fails without the check"),
@@ -97,7 +97,7 @@ impl Verdict {
 }
 
 fn candidates(tree: &Tree) -> BTreeMap<Id, Candidate> {
-    // What is wrong with marks is the business of `trace`.
+    // Problems with tags are reported by `trace`.
     let trace = Trace::collect(tree, &mut Report::default());
     let mut found = BTreeMap::new();
     for (id, links) in trace.links() {
@@ -137,7 +137,7 @@ fn choose<'a>(
     Ok(all)
 }
 
-/// Fisher and Yates' shuffle, drawn by SplitMix64: the same everywhere for ever.
+/// Fisher-Yates shuffle driven by SplitMix64, so the order is stable across platforms and versions.
 pub(crate) fn shuffle<T>(items: &mut [T], seed: u64) {
     let mut state = seed;
     for end in (1..items.len()).rev() {
@@ -152,7 +152,7 @@ pub(crate) fn shuffle<T>(items: &mut [T], seed: u64) {
     }
 }
 
-/// The tests that do not pass while every check is in place.
+/// Returns the tests that do not pass with all checks in place.
 fn before(scratch: &Scratch, drawn: &[(&Id, &Candidate)]) -> Outcome<BTreeMap<Test, &'static str>> {
     let tests: BTreeSet<Test> = drawn.iter().flat_map(|(_, c)| c.tests.iter().cloned()).collect();
     let mut broken = BTreeMap::new();
@@ -175,7 +175,7 @@ fn before(scratch: &Scratch, drawn: &[(&Id, &Candidate)]) -> Outcome<BTreeMap<Te
     Ok(broken)
 }
 
-/// Runs a candidate's tests on the tree without its checks.
+/// Runs a candidate's tests with its checks disabled.
 fn without_check(scratch: &Scratch, tree: &Tree, candidate: &Candidate) -> Outcome<Verdict> {
     let mut paths: BTreeMap<&str, Vec<&Site>> = BTreeMap::new();
     for site in &candidate.sites {
@@ -195,7 +195,7 @@ fn without_check(scratch: &Scratch, tree: &Tree, candidate: &Candidate) -> Outco
 fn run_until_noticed(scratch: &Scratch, tests: &BTreeSet<Test>) -> Outcome<Verdict> {
     let mut verdict = Verdict::Passes;
     for ((package, target), names) in by_target(tests) {
-        // Without a name all tests of the target count.
+        // Without a name, run all tests of the target.
         let names: Vec<String> = names.into_iter().collect::<Option<_>>().unwrap_or_default();
         match scratch.run(&package, &target, &names)? {
             TestRun::Fails(name) => {

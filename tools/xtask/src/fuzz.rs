@@ -1,7 +1,7 @@
-//! `cargo xtask fuzz`: runs the fuzz targets for a while, adds what they did to
-//! docs/fuzzing.md, and keeps the smallest inputs that reach as much.
+//! `cargo xtask fuzz`: runs the fuzz targets for a while, adds their statistics to docs/fuzzing.md,
+//! and minimises the corpus.
 //!
-//! It installs nothing: what is missing is said with the command that brings it.
+//! It installs nothing: a missing tool is reported with the command that installs it.
 
 mod session;
 mod table;
@@ -19,14 +19,14 @@ use crate::report::Outcome;
 use session::{Programs, Session};
 use table::Table;
 
-/// The version of cargo-fuzz that is known to do.
+/// The cargo-fuzz version known to work.
 const CARGO_FUZZ: &str = "0.13.1";
-/// Where the figures stand.
+/// The document that holds the statistics.
 const FIGURES: &str = "docs/fuzzing.md";
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// How long each target runs
+    /// Run time per target
     #[arg(long, default_value_t = 1.0, value_name = "MINUTES")]
     minutes: f64,
     /// Run only this target; may be repeated
@@ -100,7 +100,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The targets, by their programs' files.
+/// Returns the target names, from their source files.
 fn targets(root: &Path) -> Outcome<Vec<String>> {
     let folder = root.join("fuzz/fuzz_targets");
     let read = fs::read_dir(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
@@ -128,8 +128,8 @@ fn look_for_tools() -> Result<(), String> {
     Ok(())
 }
 
-/// Builds with debug assertions and checked arithmetic, and without a sanitizer:
-/// there is no unsafe code of ours, and with one half as much is tried.
+/// Builds with debug assertions and overflow checks. There is no sanitizer, because our crates have
+/// no unsafe code and it would halve the throughput.
 fn build(root: &Path, chosen: &[String]) -> Result<(), String> {
     let mut command = repo::cargo();
     command.current_dir(root).args(["fuzz", "build", "--sanitizer", "none"]);
@@ -141,13 +141,13 @@ fn build(root: &Path, chosen: &[String]) -> Result<(), String> {
     if status.success() { Ok(()) } else { Err("the fuzz targets do not compile".to_owned()) }
 }
 
-/// Runs cargo with `cfg(fuzzing)` for the crates of this tree, and for no library: those that the
-/// tests have built do for this, too.
+/// Runs cargo with `cfg(fuzzing)` set for workspace crates only, so that dependencies built for the
+/// tests are reused.
 fn with_fuzzing(root: &Path, arguments: &[&str], of_program: &[&str]) -> Outcome {
     let status = repo::cargo()
         .current_dir(root)
         .env("RUSTC_WORKSPACE_WRAPPER", root.join("fuzz/rustc"))
-        // A cache such as sccache takes it for an unknown compiler.
+        // A cache such as sccache would take the wrapper for an unknown compiler.
         .env("RUSTC_WRAPPER", "")
         .args(arguments)
         .args(["--locked", "--features", "tortalk-fuzz/inputs"])

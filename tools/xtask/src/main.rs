@@ -1,7 +1,7 @@
-//! The checks and measurements of the torTalk repository: `cargo xtask …`.
+//! Checks and benchmarks for the torTalk repository: `cargo xtask …`.
 //!
-//! This program reads the tree and reports on it. It never depends on a crate
-//! of ours, so that a mistake in one of them cannot silence its own check.
+//! This program reads the source tree and reports on it. It never depends on another torTalk crate,
+//! so that a bug in one cannot silence its own check.
 #![forbid(unsafe_code)]
 
 mod api;

@@ -1,8 +1,9 @@
-//! `cargo xtask mutants`: faults that have to be noticed.
+//! `cargo xtask mutants`: mutation testing with hand-written mutants.
 //!
-//! The code that people run has none of them. `conformance/mutants/` says what each changes and
-//! who notices. All of them are put into a copy of the tree, and one is chosen when a program of
-//! it starts. Without an option it is only seen that each still has its place in the code.
+//! Shipped code contains no mutants. `conformance/mutants/` declares what each one changes and
+//! which cases must kill it. All are compiled into one copy of the tree, and one is selected when a
+//! program starts. Without options, the command only checks that each mutant still applies to the
+//! code.
 
 mod declared;
 mod edits;
@@ -12,7 +13,7 @@ mod run;
 use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};
 
-/// The variable by which a program is given its fault.
+/// Environment variable that selects a program's mutant.
 const VARIABLE: &str = "TORTALK_FAULT";
 
 #[derive(clap::Args)]
@@ -37,7 +38,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Ok(report.finish("mutants"))
 }
 
-/// Whether the programs that this one starts have a fault, so that it need not be patient.
+/// Returns true if child processes run with a mutant, so that timeouts can be short.
 pub(crate) fn is_chosen() -> bool {
     std::env::var_os(VARIABLE).is_some()
 }

@@ -1,9 +1,8 @@
-//! `cargo xtask numbers`: the spec against `model` and `proto`.
+//! `cargo xtask numbers`: checks the spec against `model` and `proto`.
 //!
-//! `spec/registry.md` is the one list of numbers. A table with a column
-//! `constant` is read here: every row against the constant that it names, and
-//! every constant, label, enum value, field and method against the rows. What
-//! the spec names in capitals has to be one of them.
+//! `spec/registry.md` is the single list of numbers. In tables with a `constant` column, every row
+//! is checked against the constant it names, and every constant, label, enum value, field and
+//! method must have a row. Every upper-case name in the spec must be one of these.
 
 mod consts;
 mod expr;
@@ -28,7 +27,7 @@ pub(crate) fn run(_options: &Options) -> Outcome {
     Ok(report.finish("numbers"))
 }
 
-/// Where everything has its row.
+/// The document that lists every number.
 const REGISTRY: &str = "spec/registry.md";
 
 fn check(tree: &Tree, report: &mut Report) {
@@ -38,7 +37,7 @@ fn check(tree: &Tree, report: &mut Report) {
     names::check(tree, &constants, &protos, report);
 }
 
-/// The documents of the spec.
+/// Returns the spec's documents.
 fn documents(tree: &Tree) -> impl Iterator<Item = (&str, &str)> {
     tree.matching("spec/", ".md")
 }

@@ -1,8 +1,8 @@
-//! Packages for people who build nothing: a `.deb` of each program, one archive of them all, and
-//! apart from these the debug information that would make the programs several times as large.
+//! Builds binary packages: a `.deb` of each program, one archive of them all, and separate debug
+//! information, which would otherwise multiply the binaries' size.
 //!
-//! What goes into a package beside programs lies in `packaging/`, at the paths where it ends up.
-//! The same programs and the same commit give the same bytes.
+//! The packages' other files are in `packaging/`, at their install paths. The output is
+//! reproducible: the same binaries and commit give the same bytes.
 
 mod archive;
 mod check;
@@ -35,18 +35,18 @@ pub(crate) struct Options {
     check: bool,
 }
 
-/// What is the same for all packages of one run.
+/// Metadata shared by all packages of one run.
 struct Release {
     root: PathBuf,
     out: PathBuf,
     version: String,
-    /// As Debian calls it.
+    /// The Debian architecture name.
     architecture: String,
-    /// Seconds since 1970 that every file and archive bears.
+    /// Timestamp of every file and archive, in Unix seconds.
     epoch: String,
     maintainer: String,
     commit: String,
-    /// What packages are compressed with: 1 is quick, 9 small.
+    /// Compression level, from 1 (fast) to 9 (small).
     level: u8,
 }
 
@@ -74,7 +74,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let checks = [
         ("archive", vec![archive]),
         ("tortalk", vec![tortalk]),
-        // With somebody who uses it.
+        // With a client to exercise it.
         ("tortalk-relay", vec![relay, programs.path("tortalk")]),
     ];
     let all_work = check::run(&checks, &release)?;
@@ -89,7 +89,7 @@ impl Release {
             manifest.parse().map_err(|error| format!("Cargo.toml: {error}"))?;
         let version = manifest["workspace"]["package"]["version"].as_str();
         let version = version.ok_or("Cargo.toml has no version")?.to_owned();
-        // Who builds may be somebody else than who owns the folder, which git refuses unless told.
+        // The builder may not own the directory, which git rejects by default.
         let git = |format: &str| {
             let format = format!("--format={format}");
             let mut git = Command::new("git");
@@ -112,7 +112,7 @@ impl Release {
         })
     }
 
-    /// When it was made, in a form of `date`.
+    /// Formats the release timestamp with a `date` format string.
     fn date(&self, form: &str) -> Outcome<String> {
         let mut date = Command::new("date");
         date.env("LC_ALL", "C").args(["-u", "-d", &format!("@{}", self.epoch)]);
@@ -120,7 +120,7 @@ impl Release {
     }
 }
 
-/// What a program prints, without the end of its last line.
+/// Runs a command and returns its standard output without the trailing newline.
 fn said(command: &mut Command) -> Outcome<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
@@ -133,7 +133,7 @@ fn said(command: &mut Command) -> Outcome<String> {
     Ok(text.trim_end().to_owned())
 }
 
-/// A problem with a file or folder.
+/// Formats an error with its path.
 fn at(path: &Path, problem: &dyn std::fmt::Display) -> String {
     format!("{}: {problem}", path.display())
 }

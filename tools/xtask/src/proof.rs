@@ -1,7 +1,7 @@
-//! `cargo xtask proof`: what proves a promise once and seldom changes.
+//! `cargo xtask proof`: the long-running checks, whose results rarely change.
 //!
-//! All of it takes hours. A commit draws a few small parts (`--drawn`), the same whenever that
-//! commit is tested, so that over time all come up.
+//! Running them all takes hours. `--drawn` runs a small sample chosen by the commit hash, so a
+//! given commit always gets the same sample and all checks come up over time.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -12,11 +12,11 @@ use std::time::Instant;
 use crate::repo;
 use crate::report::Outcome;
 
-/// Where the page with the figures lies.
+/// Path of the summary page.
 const PAGE: &str = "target/proof.md";
-/// So much of what a proof says is on the page: figures come last.
+/// Number of trailing output lines of a check on the page; the results come last.
 const LINES_SHOWN: usize = 25;
-/// Programs that a command names without their path.
+/// Programs that a command may name without a path.
 const PROGRAMS: [&str; 3] = ["tortalk", "tortalk-relay", "tortalk-sim"];
 const EXAMPLES: [&str; 2] = ["store_crashes", "relay_crashes"];
 
@@ -36,9 +36,10 @@ pub(crate) struct Options {
 struct Proof {
     name: &'static str,
     command: &'static str,
-    /// Of each of these one is drawn; none where a part says nothing, or takes too long.
+    /// The kind, of which one check is sampled per commit; `None` if a reduced run is meaningless
+    /// or too slow.
     drawn_for: Option<&'static str>,
-    /// What makes a small part of the command. `SEED` is drawn, too.
+    /// Options that reduce the command for a sampled run. `SEED` is replaced by a sampled seed.
     part: &'static str,
 }
 
@@ -60,7 +61,7 @@ const CARRIER: &str = "xtask show kill --workers 2 --binary tortalk --path carri
 const RELAY: &str =
     "xtask show kill --workers 2 --binary tortalk --relay-binary tortalk-relay --path relay";
 
-/// Options of size come last: of one that is given twice the last counts.
+/// Size options come last, because the last of a repeated option wins.
 const PROOFS: &[Proof] = &[
     drawn("kill", "kill-link", LINK, "--rounds 40 --seed SEED"),
     drawn("kill", "kill-carrier", CARRIER, "--rounds 40 --seed SEED"),
@@ -79,7 +80,7 @@ const PROOFS: &[Proof] = &[
     proof("weight", "xtask show weight --binary tortalk --relay-binary tortalk-relay"),
     proof("leaks", "xtask show leaks --binary tortalk"),
     proof("safety", "xtask show safety --binary tortalk --relay-binary tortalk-relay"),
-    // No verdict may change with the seed, or while all cores are busy.
+    // No verdict may depend on the seed or on CPU load.
     proof("steady-node", ".ci/step steady_node"),
     proof("steady-relay", ".ci/step steady_relay"),
     proof("shots", "xtask shots --out target/shots"),
@@ -106,7 +107,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Ok(if page.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Those that are named, or all. A wrong name is said before hours of work.
+/// Returns the named checks, or all. An unknown name fails up front rather than after hours.
 fn choose(names: &[String]) -> Outcome<Vec<&'static Proof>> {
     let is = |proof: &Proof, name: &String| matches(proof.name, name);
     if let Some(unknown) = names.iter().find(|name| !PROOFS.iter().any(|proof| is(proof, name))) {
@@ -116,7 +117,7 @@ fn choose(names: &[String]) -> Outcome<Vec<&'static Proof>> {
     Ok(PROOFS.iter().filter(is_chosen).collect())
 }
 
-/// Whether a name is what is asked for, where `*` is any text.
+/// Returns true if `name` matches a pattern in which `*` is a wildcard.
 fn matches(name: &str, asked: &str) -> bool {
     match asked.split_once('*') {
         None => name == asked,
@@ -126,7 +127,7 @@ fn matches(name: &str, asked: &str) -> bool {
     }
 }
 
-/// The kinds of proofs that parts are drawn of: those that are named, or all.
+/// Returns the kinds to sample from: the named ones, or all.
 fn kinds(names: &[String]) -> Outcome<Vec<&'static str>> {
     let mut kinds: Vec<&str> = PROOFS.iter().filter_map(|proof| proof.drawn_for).collect();
     kinds.dedup();
@@ -137,7 +138,7 @@ fn kinds(names: &[String]) -> Outcome<Vec<&'static str>> {
     Ok(kinds)
 }
 
-/// A small part of one proof of each kind.
+/// Runs a reduced version of one check of each kind.
 fn some(root: &Path, commit: &str, kinds: &[&str]) -> Outcome {
     for kind in kinds {
         let proofs: Vec<&Proof> =
@@ -156,16 +157,16 @@ fn some(root: &Path, commit: &str, kinds: &[&str]) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
-/// A number below `below`, the same for the same commit.
+/// Returns a number less than `below`, determined by the commit.
 fn draw(commit: &str, what: &str, below: usize) -> usize {
-    // FNV-1a, whose low bits are even enough for this.
+    // FNV-1a, which is uniform enough for this.
     let hash = commit.bytes().chain(what.bytes()).fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
     });
     usize::try_from((hash >> 20) % below as u64).unwrap_or(0)
 }
 
-/// All that is run in release form, at once.
+/// Builds all required programs in release mode, in one cargo run.
 fn build(root: &Path) -> Outcome<()> {
     let mut cargo = repo::cargo();
     cargo.current_dir(root).args(["build", "--release", "--locked", "--workspace"]);
@@ -176,11 +177,11 @@ fn build(root: &Path) -> Outcome<()> {
     if status.success() { Ok(()) } else { Err("the binaries do not compile".to_owned()) }
 }
 
-/// What came of one.
+/// The result of one check.
 struct Done {
     holds: bool,
     seconds: u64,
-    /// The end of what it said.
+    /// The tail of its output.
     last: String,
 }
 
@@ -194,7 +195,7 @@ fn run_one(root: &Path, command: &str, form: &str) -> Outcome<Done> {
     let words = repo::words(command, find);
     let started = Instant::now();
     let log = tempfile::NamedTempFile::new().map_err(|error| error.to_string())?;
-    // Copies share their place in the file, so that neither stream writes over the other.
+    // Cloned handles share the file offset, so neither stream overwrites the other.
     let out = || log.as_file().try_clone().map_err(|error| error.to_string());
     let status = Command::new(&words[0])
         .args(&words[1..])
@@ -211,7 +212,7 @@ fn run_one(root: &Path, command: &str, form: &str) -> Outcome<Done> {
     Ok(Done { holds: status.success(), seconds: started.elapsed().as_secs(), last })
 }
 
-/// The page that a run writes.
+/// The summary page of a run.
 #[derive(Default)]
 struct Page {
     table: String,
@@ -260,7 +261,7 @@ mod tests {
         assert!(kinds(&names(&["kill-link"])).is_err());
     }
 
-    /// Which of them run beside the tests is for the scripts to say.
+    /// The scripts decide which kinds run in parallel with the tests.
     #[test]
     fn every_kind_is_drawn_for_each_commit() {
         let scripts = [include_str!("../../../.ci/run"), include_str!("../../../.ci/beside")];

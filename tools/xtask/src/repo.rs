@@ -1,4 +1,4 @@
-//! The repository as text in memory: every rule reads this and nothing else.
+//! An in-memory snapshot of the repository's text, the only input of every rule.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::{env, fs, io};
 
 use crate::report::Outcome;
 
-/// Folders that hold nothing of the repository.
+/// Directories that are not part of the repository.
 const SKIPPED_FOLDERS: &[&str] = &["target", ".git", ".idea", ".vscode"];
 
 /// Every text file below the root, by path with forward slashes.
@@ -48,24 +48,24 @@ impl Tree {
         Ok(())
     }
 
-    /// A tree out of thin air, for tests of rules.
+    /// Builds a tree from literals, for testing rules.
     #[cfg(test)]
     pub(crate) fn of(files: &[(&str, &str)]) -> Self {
         let files = files.iter().map(|(p, t)| ((*p).to_owned(), (*t).to_owned())).collect();
         Self { files, binary: BTreeMap::new() }
     }
 
-    /// The text of one file.
+    /// Returns the text of one file.
     pub(crate) fn text(&self, path: &str) -> Option<&str> {
         self.files.get(path).map(String::as_str)
     }
 
-    /// All text files in order of their path.
+    /// Returns all text files, ordered by path.
     pub(crate) fn texts(&self) -> impl Iterator<Item = (&str, &str)> {
         self.files.iter().map(|(path, text)| (path.as_str(), text.as_str()))
     }
 
-    /// All text files whose path starts and ends so.
+    /// Returns all text files whose path has this prefix and suffix.
     pub(crate) fn matching<'a>(
         &'a self,
         start: &'a str,
@@ -74,7 +74,7 @@ impl Tree {
         self.texts().filter(move |(path, _)| path.starts_with(start) && path.ends_with(end))
     }
 
-    /// Paths and sizes in bytes of all files, text or not.
+    /// Returns the paths and byte sizes of all files, including binary ones.
     pub(crate) fn sizes(&self) -> impl Iterator<Item = (&str, u64)> {
         let texts = self.files.iter().map(|(path, text)| (path.as_str(), text.len() as u64));
         texts.chain(self.binary.iter().map(|(path, size)| (path.as_str(), *size)))
@@ -112,8 +112,7 @@ pub(crate) fn crate_relative(path: &str) -> Option<&str> {
     path.strip_prefix("crates/").or_else(|| path.strip_prefix("tools/"))
 }
 
-/// The root of the repository: the nearest folder upwards whose manifest is a
-/// workspace.
+/// Returns the repository root: the nearest ancestor directory with a workspace manifest.
 pub(crate) fn root() -> Outcome<PathBuf> {
     let start = env::current_dir().map_err(|e| format!("cannot get the current directory: {e}"))?;
     start
@@ -126,12 +125,13 @@ pub(crate) fn root() -> Outcome<PathBuf> {
         .ok_or_else(|| "not inside the repository; run this from one of its directories".to_owned())
 }
 
-/// Lets a build of single programs use the libraries that `cargo test --workspace` built: with
-/// fewer packages, or without what an example needs, they have other features and are built anew.
+/// Arguments that let a build of individual programs reuse the dependencies from
+/// `cargo test --workspace`. With fewer packages, or without an example's dev-dependencies, the
+/// features would differ and force a rebuild.
 pub(crate) const AS_TESTED: [&str; 3] = ["--workspace", "--example", "relay_crashes"];
 
-/// Cargo as it runs from a shell. `cargo xtask` sets variables of its own package, for which
-/// libraries that read them would be built anew each time, and all that is built on them.
+/// Returns a cargo command without the package variables that `cargo xtask` sets. Dependencies that
+/// read them would be rebuilt each time, along with their dependents.
 pub(crate) fn cargo() -> Command {
     let mut command = Command::new("cargo");
     let own = |name: &str| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_");
@@ -141,18 +141,18 @@ pub(crate) fn cargo() -> Command {
     command
 }
 
-/// Where cargo builds.
+/// Returns cargo's target directory.
 pub(crate) fn target(root: &Path) -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
 }
 
-/// A program as the tests have it.
+/// Returns the path of a program's debug build, as the tests use it.
 pub(crate) fn built(root: &Path, name: &str) -> PathBuf {
     target(root).join("debug").join(name)
 }
 
-/// The words of a command: `xtask` at its beginning is this program, and `find` knows where others
-/// of ours lie.
+/// Splits a command line into arguments. A leading `xtask` resolves to this program, and `find`
+/// resolves our other programs.
 pub(crate) fn words(line: &str, find: impl Fn(&str) -> Option<PathBuf>) -> Vec<String> {
     let own = || env::current_exe().unwrap_or_else(|_| "xtask".into());
     let path = |(at, word): (usize, &str)| match word {
@@ -162,10 +162,10 @@ pub(crate) fn words(line: &str, find: impl Fn(&str) -> Option<PathBuf>) -> Vec<S
     line.split_whitespace().enumerate().map(path).collect()
 }
 
-/// Makes `to` hold exactly what `from` holds, but for folders that are no part of the repository;
-/// `changed` has texts of files, by path, that are to be others there.
+/// Makes `to` an exact copy of `from`, except for directories that are not part of the repository.
+/// `changed` overrides file contents, by path.
 ///
-/// Files that are the same are not touched, so cargo builds only what changed.
+/// Unchanged files are not touched, so cargo rebuilds only what changed.
 pub(crate) fn mirror(from: &Path, to: &Path, changed: &BTreeMap<String, String>) -> io::Result<()> {
     mirror_folder(from, to, "", changed)
 }

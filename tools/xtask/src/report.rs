@@ -1,19 +1,19 @@
-//! What a check found, in the form `file:line: what is wrong; what to do`.
+//! Findings of a check, in the form `file:line: what is wrong; what to do`.
 
 use std::fmt;
 use std::process::ExitCode;
 
-/// What a command returns: an exit code, or why it could not do its work.
+/// A command's result: an exit code, or the reason it could not run.
 pub(crate) type Outcome<T = ExitCode> = Result<T, String>;
 
-/// One fault in the tree.
+/// One error found in the tree.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Finding {
-    /// Path below the root, with forward slashes.
+    /// Path relative to the root, with forward slashes.
     pub(crate) path: String,
-    /// Line, counted from 1; 0 when the fault is the file as a whole.
+    /// 1-based line, or 0 for the file as a whole.
     pub(crate) line: usize,
-    /// What is wrong and, after a semicolon, what to do.
+    /// The problem and, after a semicolon, the fix.
     pub(crate) text: String,
 }
 
@@ -31,7 +31,7 @@ pub(crate) struct Report {
 }
 
 impl Report {
-    /// Records a fault, which makes the run fail.
+    /// Records an error, which makes the run fail.
     pub(crate) fn fault(&mut self, path: &str, line: usize, text: impl Into<String>) {
         let finding = Finding { path: path.to_owned(), line, text: text.into() };
         if !self.findings.contains(&finding) {
@@ -39,17 +39,17 @@ impl Report {
         }
     }
 
-    /// Records something worth reading that fails nothing.
+    /// Records an informational note.
     pub(crate) fn note(&mut self, text: impl Into<String>) {
         self.notes.push(text.into());
     }
 
-    /// Whether there is nothing to mend.
+    /// Returns true if there are no errors.
     pub(crate) fn is_clean(&self) -> bool {
         self.findings.is_empty()
     }
 
-    /// Prints everything, faults sorted by place.
+    /// Prints the notes, then the errors sorted by location.
     pub(crate) fn finish(mut self, name: &str) -> ExitCode {
         self.findings.sort();
         for note in &self.notes {
@@ -67,7 +67,7 @@ impl Report {
         }
     }
 
-    /// The faults as lines, sorted; for tests.
+    /// Returns the errors as sorted lines, for tests.
     #[cfg(test)]
     pub(crate) fn lines(&self) -> Vec<String> {
         let mut lines: Vec<String> = self.findings.iter().map(ToString::to_string).collect();
@@ -75,7 +75,7 @@ impl Report {
         lines
     }
 
-    /// The notes; for tests.
+    /// Returns the notes, for tests.
     #[cfg(test)]
     pub(crate) fn notes(&self) -> &[String] {
         &self.notes

@@ -1,9 +1,9 @@
-//! Just enough of Rust's surface to look at source without a compiler.
+//! A minimal Rust scanner for inspecting source without a compiler.
 //!
-//! A [`Source`] splits a file into two texts of the same length and the same
-//! lines: `code`, in which comments and the insides of literals are blanks, and
-//! `comments`, in which everything else is. So a word in a string or a comment
-//! is never taken for code, and offsets mean the same in all three.
+//! A [`Source`] splits a file into two texts with the same length and lines: `code`, in which
+//! comments and the contents of literals are blanked, and `comments`, in which everything else is.
+//! A word in a string or comment is therefore never mistaken for code, and offsets are the same in
+//! all three texts.
 
 mod items;
 mod lexer;
@@ -12,9 +12,9 @@ use std::ops::Range;
 
 pub(crate) use items::{Function, body_start};
 
-/// A Rust file, taken apart.
+/// A Rust file, split into code and comments.
 pub(crate) struct Source<'a> {
-    /// The file as it stands.
+    /// The original text.
     pub(crate) text: &'a str,
     /// Only code; quotes of literals are kept.
     pub(crate) code: String,
@@ -23,38 +23,38 @@ pub(crate) struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    /// Takes a file apart.
+    /// Splits a file into code and comments.
     pub(crate) fn new(text: &'a str) -> Self {
         let (code, comments) = lexer::split(text);
         Self { text, code, comments }
     }
 
-    /// The line of an offset, counted from 1.
+    /// Returns the 1-based line of an offset.
     pub(crate) fn line(&self, offset: usize) -> usize {
         self.text.as_bytes()[..offset].iter().filter(|&&byte| byte == b'\n').count() + 1
     }
 
-    /// Every identifier and keyword with its offset.
+    /// Returns every identifier and keyword with its offset.
     pub(crate) fn words(&self) -> impl Iterator<Item = (usize, &str)> {
         words(&self.code)
     }
 
-    /// Where the code is compiled for tests only.
+    /// Returns the regions that are compiled only for tests.
     pub(crate) fn test_regions(&self) -> Vec<Range<usize>> {
         items::test_regions(&self.code)
     }
 
-    /// Names of modules in files of their own that only tests compile.
+    /// Returns the names of test-only modules that have their own file.
     pub(crate) fn test_modules(&self) -> Vec<String> {
         items::test_modules(&self.code)
     }
 
-    /// All functions with a body, in order, nested ones included.
+    /// Returns all functions with a body, in order, including nested ones.
     pub(crate) fn functions(&self) -> Vec<Function> {
         items::functions(&self.code)
     }
 
-    /// Names of the inline modules around an offset, outermost first.
+    /// Returns the names of the inline modules around an offset, outermost first.
     pub(crate) fn modules_around(&self, offset: usize) -> Vec<String> {
         items::inline_modules(&self.code)
             .into_iter()
@@ -63,14 +63,14 @@ impl<'a> Source<'a> {
             .collect()
     }
 
-    /// Every path that the file imports, groups written out:
-    /// `use std::{fs, io::Read}` gives `std::fs` and `std::io::Read`.
+    /// Returns every imported path, with groups expanded: `use std::{fs, io::Read}` gives `std::fs`
+    /// and `std::io::Read`.
     pub(crate) fn imports(&self) -> Vec<(usize, String)> {
         items::imports(&self.code)
     }
 }
 
-/// Every identifier and keyword of blanked code with its offset.
+/// Returns every identifier and keyword in blanked code, with its offset.
 pub(crate) fn words(code: &str) -> impl Iterator<Item = (usize, &str)> {
     let bytes = code.as_bytes();
     let mut at = 0;
@@ -86,12 +86,12 @@ pub(crate) fn words(code: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// Whether a byte can stand in an identifier; all of non-ASCII counts.
+/// Returns true if a byte can be part of an identifier, which includes all non-ASCII bytes.
 pub(crate) fn is_word(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_' || byte >= 0x80
 }
 
-/// The offset just behind the bracket that closes the one at `open`, or the end.
+/// Returns the offset just past the bracket that matches the one at `open`, or the end of the code.
 pub(crate) fn closing(code: &str, open: usize) -> usize {
     let mut depth = 0_usize;
     for (offset, byte) in code.bytes().enumerate().skip(open) {
@@ -109,7 +109,7 @@ pub(crate) fn closing(code: &str, open: usize) -> usize {
     code.len()
 }
 
-/// Whether only tests compile this file, judged by where it stands.
+/// Returns true if the path belongs to a test-only file.
 pub(crate) fn is_test_path(path: &str) -> bool {
     let below_crate = path.splitn(3, '/').nth(2).unwrap_or(path);
     below_crate.ends_with("tests.rs") && below_crate.rsplit('/').next() == Some("tests.rs")

@@ -1,4 +1,4 @@
-//! `cargo xtask shots`: every picture that the documents show, from the window itself.
+//! `cargo xtask shots`: captures the documentation's screenshots from the desktop app.
 
 use std::io::Read as _;
 use std::path::PathBuf;
@@ -8,7 +8,7 @@ use clap::Args;
 
 use crate::repo;
 
-/// Where the documents look for them.
+/// Directory in which the documentation expects the screenshots.
 const PICTURES: &str = "docs/pictures";
 
 #[derive(Args)]
@@ -35,11 +35,11 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, String> {
         .env("DISPLAY", &screen.name)
         .env_remove("WAYLAND_DISPLAY")
         .env("LIBGL_ALWAYS_SOFTWARE", "1")
-        // The same times on every machine.
+        // Show the same times on every host.
         .env("TZ", "UTC0");
     succeeds(&mut shots)?;
     println!("the screenshots are in {}", out.display());
-    // What the pictures show has to be heard, too.
+    // Everything in the screenshots must also be accessible to screen readers.
     cargo(&["test", "--locked", "--workspace", "--lib", "window::access"])?;
     Ok(ExitCode::SUCCESS)
 }
@@ -53,7 +53,7 @@ fn succeeds(command: &mut Command) -> Result<(), String> {
     }
 }
 
-/// A screen that nobody sees.
+/// A virtual X display.
 struct Screen {
     server: Child,
     name: String,
@@ -66,7 +66,7 @@ impl Screen {
         xvfb.stdout(Stdio::piped()).stderr(Stdio::null());
         let mut server =
             xvfb.spawn().map_err(|error| format!("cannot start Xvfb ({error}): install it"))?;
-        // It writes its number when it is ready.
+        // Xvfb prints its display number once it is ready.
         let mut number = String::new();
         let mut said = server.stdout.take().expect("it is piped");
         let mut byte = [0];
@@ -80,7 +80,7 @@ impl Screen {
 
 impl Drop for Screen {
     fn drop(&mut self) {
-        // It may be gone already.
+        // It may have exited already.
         let _gone = self.server.kill();
         let _gone = self.server.wait();
     }

@@ -1,8 +1,8 @@
-//! The figures and proofs that torTalk claims, each by one command.
+//! Benchmarks and demonstrations of torTalk's claims, one command each.
 //!
-//! They run the real program in real processes against real files. Nothing
-//! here is a test with a time limit: each prints what it saw beside its limit,
-//! and fails when a promise is broken or a limit is missed.
+//! They run the real program in real processes on real files. They are not tests with a time limit:
+//! each prints its measurements next to their limits, and fails if a guarantee is broken or a limit
+//! is missed.
 
 mod child;
 mod crashes;
@@ -26,7 +26,7 @@ use clap::{Args, Subcommand};
 
 use crate::{repo, sim};
 
-/// A sentence for the person who ran the command.
+/// A human-readable error message.
 type Problem = String;
 
 #[derive(Subcommand)]
@@ -82,8 +82,8 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
     Ok(if holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// A folder that is gone at the end, on the disk that the repository is on:
-/// `/tmp` may be memory, and memory is always durable enough.
+/// Creates a temporary directory on the repository's disk. `/tmp` may be in memory, where syncs are
+/// meaningless.
 fn scratch(name: &str) -> Result<tempfile::TempDir, Problem> {
     let target = repo::root()?.join("target");
     std::fs::create_dir_all(&target).map_err(|error| format!("{}: {error}", target.display()))?;
@@ -94,14 +94,14 @@ fn scratch(name: &str) -> Result<tempfile::TempDir, Problem> {
 }
 
 impl Build {
-    /// Builds the program in release form, unless one was named.
+    /// Builds the program in release mode, unless a binary was given.
     fn program(&self) -> Result<child::Program, Problem> {
         let built = || build("tortalk-cli", "tortalk");
         Ok(child::Program { path: self.binary.clone().map_or_else(built, Ok)? })
     }
 }
 
-/// Builds a program in release form and keeps a copy of it.
+/// Builds a program in release mode and keeps a copy of it.
 fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
     let root = repo::root()?;
     let mut cargo = repo::cargo();
@@ -111,7 +111,7 @@ fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
     if !status.success() {
         return Err("the binary does not compile".to_owned());
     }
-    // The next build writes to the same place, perhaps another program.
+    // The next build writes to the same path, possibly a different binary.
     let built = root.join("target").join("release").join(binary);
     let kept = root.join("target").join("show");
     let path = kept.join(binary);
@@ -120,7 +120,7 @@ fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
     Ok(path)
 }
 
-/// A path as an argument of this program run again.
+/// Formats a path as an argument for re-executing this program.
 fn argument(path: &Path) -> String {
     path.display().to_string()
 }

@@ -1,5 +1,5 @@
-//! The simulator, built in release form and run. It is a program of its own:
-//! this one depends on no crate of ours.
+//! Builds the simulator in release mode and runs it. It is a separate program, because xtask
+//! depends on none of our crates.
 
 use std::process::ExitCode;
 
@@ -21,7 +21,7 @@ pub(crate) struct TableOptions {
     seed: u64,
 }
 
-/// Prints the figures of the measured scenarios.
+/// Prints the metrics of the measured scenarios.
 pub(crate) fn table(options: &TableOptions) -> Result<ExitCode, String> {
     simulate(&["--table", "--seed", &options.seed.to_string()])
 }
@@ -31,7 +31,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, String> {
     simulate(&arguments)
 }
 
-/// Runs the simulator with these arguments; its exit code is ours.
+/// Runs the simulator with these arguments and returns its exit code.
 pub(crate) fn simulate(arguments: &[&str]) -> Result<ExitCode, String> {
     let status = repo::cargo()
         .current_dir(repo::root()?)

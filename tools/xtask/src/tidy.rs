@@ -1,8 +1,8 @@
-//! `cargo xtask tidy`: the shape of the repository.
+//! `cargo xtask tidy`: checks the structure of the repository.
 //!
-//! Each rule is a function over the [`Tree`] that adds to the [`Report`]. What
-//! is allowed stands as data at the top of the rule's file, so that a change of
-//! the rules is a change of a table that a reviewer sees.
+//! Each rule is a function that reads the [`Tree`] and adds to the [`Report`]. What it allows is
+//! declared as data at the top of its file, so that a rule change is a table change that reviewers
+//! can see.
 
 mod arrows;
 mod blind;
@@ -48,11 +48,11 @@ fn check(tree: &Tree, report: &mut Report) {
     lock::check(tree, report);
 }
 
-/// The crates that are machines without sockets, clocks, files or OS randomness.
+/// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] =
     &["model", "keys", "seal", "wire", "link", "mesh", "textnorm", "api", "engine"];
 
-/// Which section of a manifest names a dependency.
+/// The manifest section that lists a dependency.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Section {
     Normal,
@@ -63,13 +63,13 @@ enum Section {
 /// One dependency in one manifest.
 #[derive(Debug)]
 struct Dependency {
-    /// The package's name, not what it may be called here.
+    /// The package's name, ignoring any local rename.
     package: String,
     section: Section,
     line: usize,
 }
 
-/// All dependencies of a manifest, those for single platforms included.
+/// Returns all dependencies of a manifest, including platform-specific ones.
 fn dependencies(text: &str) -> Result<Vec<Dependency>, String> {
     let manifest: toml::Table = toml::from_str(text).map_err(|e| e.message().to_owned())?;
     let mut found = Vec::new();
@@ -97,7 +97,7 @@ fn dependencies(text: &str) -> Result<Vec<Dependency>, String> {
     Ok(found)
 }
 
-/// The line that names a dependency in a section, or 0.
+/// Returns the line that lists a dependency in a section, or 0.
 fn dependency_line(text: &str, section: &str, name: &str) -> usize {
     let mut inside = false;
     for (index, line) in text.lines().enumerate() {
@@ -114,8 +114,8 @@ fn dependency_line(text: &str, section: &str, name: &str) -> usize {
     0
 }
 
-/// The Rust files of a crate's `src` that are not only for tests, taken apart,
-/// with a look-up of the regions inside them that are.
+/// Returns the scanned Rust files in a crate's `src`, excluding test-only files. Each can be
+/// queried for its test-only regions.
 fn product_sources<'a>(tree: &'a Tree, name: &str) -> Vec<(&'a str, Source<'a>)> {
     let prefix = repo::crate_path(&format!("{name}/src/"));
     let mut sources: BTreeMap<&str, Source<'_>> = tree
@@ -140,7 +140,7 @@ fn product_sources<'a>(tree: &'a Tree, name: &str) -> Vec<(&'a str, Source<'a>)>
     sources.into_iter().collect()
 }
 
-/// The folder in which the modules lie that a file declares, with a slash.
+/// Returns the directory of the modules that a file declares, with a trailing slash.
 fn module_folder(path: &str) -> String {
     let stem = path.strip_suffix(".rs").unwrap_or(path);
     match stem.rsplit_once('/') {

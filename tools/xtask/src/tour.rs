@@ -1,5 +1,5 @@
-//! `docs/protocol-tour.md`, made by a program that uses the crates: this one
-//! depends on none of ours.
+//! Generates `docs/protocol-tour.md` by running a separate program, because xtask depends on none
+//! of our crates.
 
 use std::process::ExitCode;
 

@@ -1,11 +1,11 @@
-//! `cargo xtask trace`: every requirement of the spec and what proves it.
+//! `cargo xtask trace`: traces every requirement of the spec to its code and tests.
 //!
 //! ```text
-//! spec/*.md        **[GSP-12]** A node MUST …        what is required
-//! crates/**.rs     // req: GSP-12                    where it is done, which test shows it
-//! spec/vectors/    "req": ["GSP-12"]                 cases that a test runs
-//! spec/exceptions.toml                               what is not tested, and why
-//! spec/requirements.lock                             the sentence that the tests were read against
+//! spec/*.md        **[GSP-12]** A node MUST …        the requirement
+//! crates/**.rs     // req: GSP-12                    its implementation and its tests
+//! spec/vectors/    "req": ["GSP-12"]                 vectors that a test runs
+//! spec/exceptions.toml                               untested requirements, with reasons
+//! spec/requirements.lock                             the wording the tests were reviewed against
 //! ```
 
 mod coverage;
@@ -71,21 +71,21 @@ fn write(root: &Path, path: &str, text: &str) -> Outcome<()> {
     fs::write(root.join(path), text).map_err(|e| format!("cannot write {path}: {e}"))
 }
 
-/// Everything that the tree says about requirements.
+/// All requirements in the tree, with their references and exceptions.
 pub(crate) struct Trace {
     spec: Spec,
     exceptions: Exceptions,
     links: BTreeMap<Id, Links>,
 }
 
-/// What points at one requirement.
+/// The references to one requirement.
 #[derive(Debug, Default)]
 pub(crate) struct Links {
-    /// Marks in code: path and line.
+    /// Path and line of each `req:` tag in code.
     pub(crate) code: BTreeSet<(String, usize)>,
-    /// Tests with a mark.
+    /// Tagged tests.
     pub(crate) tests: BTreeSet<Test>,
-    /// Vectors by file, and the test that runs the file.
+    /// Vectors by file, with the tests that run the file.
     pub(crate) vectors: BTreeMap<String, VectorLinks>,
 }
 
@@ -94,19 +94,19 @@ pub(crate) struct Links {
 pub(crate) struct VectorLinks {
     /// Ids within the file.
     pub(crate) ids: Vec<String>,
-    /// Tests that run the file; empty is reported as a fault.
+    /// Tests that run the file; an empty set is reported as an error.
     pub(crate) runners: BTreeSet<Test>,
 }
 
 impl Links {
-    /// Whether a test of any kind fails when the requirement is broken.
+    /// Returns true if a tagged test or an executed vector covers the requirement.
     pub(crate) fn is_tested(&self) -> bool {
         !self.tests.is_empty() || self.vectors.values().any(|v| !v.runners.is_empty())
     }
 }
 
 impl Trace {
-    /// Reads spec, marks, vectors and exceptions.
+    /// Reads the spec, tags, vectors and exceptions.
     pub(crate) fn collect(tree: &Tree, report: &mut Report) -> Self {
         let spec = Spec::read(tree, report);
         let exceptions = Exceptions::read(tree, report);
@@ -145,7 +145,7 @@ impl Trace {
         Self { spec, exceptions, links }
     }
 
-    /// What points at a requirement.
+    /// Returns the references to each requirement.
     pub(crate) fn links(&self) -> &BTreeMap<Id, Links> {
         &self.links
     }
@@ -154,7 +154,7 @@ impl Trace {
         self.links.get(id).is_some_and(Links::is_tested)
     }
 
-    /// Every MUST has a test or an exception, and no exception is idle.
+    /// Checks that every MUST has a test or an exception, and that no exception is obsolete.
     fn check(&self, report: &mut Report) {
         for (id, requirement) in &self.spec.requirements {
             if requirement.keyword.is_must()

@@ -1,4 +1,4 @@
-//! Attacks on a relay from one address (`spec/relay.md`, section 9): HTTP/2 by the byte.
+//! Attacks on a relay from one address (`spec/relay.md`, section 9), using raw HTTP/2.
 
 use std::io;
 use std::time::Duration;
@@ -15,14 +15,14 @@ use crate::ctx::Ctx;
 use crate::relay_client::{Client, Owner};
 use crate::verdict::Judged;
 
-/// What a connection may hold open without a word before it counts as patient.
+/// Time for which an attacker holds a silent connection open.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// How many frames go into one write.
+/// Number of frames per write.
 const BATCH: u32 = 64;
-/// The window of a client that takes what it is sent.
+/// The window of a client that reads normally.
 const WINDOW: u32 = 65_535;
 
-/// An owner with a mailbox, who is given mail.
+/// An honest client that deposits into a registered mailbox.
 struct Depositor {
     client: Client,
     owner: Owner,
@@ -33,7 +33,7 @@ impl Honest for Depositor {
     async fn serve(&mut self, ctx: &mut Ctx) -> Judged {
         self.served += 1;
         if self.served.is_multiple_of(5) {
-            // Somebody who comes new is served like somebody who was there before.
+            // New connections must be served as well as existing ones.
             self.client = Client::connect(ctx).await?;
         }
         good_deposit(ctx, &mut self.client, &self.owner).await
@@ -94,7 +94,7 @@ async fn continuation(attacker: Attacker) -> io::Result<()> {
     Ok(())
 }
 
-/// Frames that have to be answered, by somebody who does not read.
+/// Sends frames that require a reply, without reading.
 async fn deaf(attacker: Attacker, one: &[u8]) -> io::Result<()> {
     let mut connection = Connection::open(&attacker, WINDOW).await?;
     let batch = one.repeat(BATCH as usize);
@@ -113,7 +113,7 @@ async fn settings(attacker: Attacker) -> io::Result<()> {
     deaf(attacker, &frame(kind::SETTINGS, 0, 0, &[])).await
 }
 
-/// Opens as many calls as it may, whose answers it never lets through.
+/// Opens as many calls as allowed, with a zero window that blocks all responses.
 async fn zero_window(attacker: Attacker) -> io::Result<()> {
     let mut connection = Connection::open(&attacker, 0).await?;
     for _ in 0..64 {
@@ -155,7 +155,7 @@ async fn deadlines(attacker: Attacker) -> io::Result<()> {
     Ok(())
 }
 
-/// A message whose head is `head`, and whose bytes go on.
+/// Sends gRPC messages with the prefix `head`, followed by more data.
 async fn message(attacker: Attacker, head: [u8; 5]) -> io::Result<()> {
     let mut connection = Connection::open(&attacker, WINDOW).await?;
     for _ in 0..16 {
@@ -179,7 +179,7 @@ async fn compressed(attacker: Attacker) -> io::Result<()> {
     message(attacker, [1, 0, 1, 0, 0]).await
 }
 
-/// All of them. `connections` is more than what one address may have.
+/// The cases of this module. `connections` exceeds the per-address limit.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("attack-relay.half-open", "RLY-70",

@@ -20,12 +20,12 @@ use crate::stack::noise::{Handshake, version_list};
 use crate::stack::v1::{self, AckResult};
 use crate::verdict::{Judged, Verdict, check};
 
-/// How long a connection is held that says nothing.
+/// Time for which an attacker holds a silent connection open.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// How many frames one stranger sends before they come anew.
+/// Number of frames a stranger sends before reconnecting.
 const FRAMES: u32 = 512;
 
-/// A contact who talks, and now and then comes anew.
+/// An honest contact who sends messages and periodically reconnects.
 struct Talker {
     session: Session,
     served: usize,
@@ -60,7 +60,7 @@ fn now() -> u64 {
     u64::try_from(now.as_millis()).unwrap_or(u64::MAX)
 }
 
-/// Randomness that no other attacker has.
+/// Returns a random generator unique to this attacker.
 fn fresh(attacker: &Attacker) -> Rng {
     let nanos = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_nanos();
     Rng::new(&nanos.to_be_bytes(), &format!("{} {}", attacker.from, attacker.number))
@@ -85,7 +85,7 @@ async fn slow(attacker: Attacker) -> io::Result<()> {
     Ok(())
 }
 
-/// Lets the target compute its half of a handshake, and leaves.
+/// Makes the target compute its half of a handshake, then disconnects.
 async fn handshakes(attacker: Attacker) -> io::Result<()> {
     let mut stream = attacker.connect().await?;
     let secret = fresh(&attacker).array();
@@ -103,7 +103,7 @@ async fn rubbish(attacker: Attacker) -> io::Result<()> {
     stream.write_all(&bytes).await
 }
 
-/// A stranger's link that is up.
+/// Establishes a link as a stranger.
 async fn stranger(attacker: &Attacker) -> io::Result<(Person, Box<Link>)> {
     let stream = attacker.connect().await?;
     let mut rng = fresh(attacker);
@@ -122,7 +122,7 @@ async fn stranger(attacker: &Attacker) -> io::Result<(Person, Box<Link>)> {
     }
 }
 
-/// Sends one frame again and again, until the target has enough of it.
+/// Sends one frame repeatedly, until the target closes the link or the count is reached.
 async fn frames(attacker: Attacker, frame: &[u8]) -> io::Result<()> {
     let (_, mut link) = stranger(&attacker).await?;
     for _ in 0..FRAMES {
@@ -170,7 +170,7 @@ async fn cards(attacker: Attacker) -> io::Result<()> {
     Ok(())
 }
 
-/// Envelopes for the intro mailbox that open and are nothing (LIM-09).
+/// Sends envelopes for the intro mailbox that decrypt but have no valid content (LIM-09).
 async fn openings(attacker: Attacker) -> io::Result<()> {
     let (person, mut link) = stranger(&attacker).await?;
     let mut rng = fresh(&attacker);
@@ -190,7 +190,7 @@ async fn openings(attacker: Attacker) -> io::Result<()> {
     Ok(())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("attack.half-open", "LIM-04",

@@ -1,4 +1,4 @@
-//! The giver's side: to whom the target spreads what it carries, and how often.
+//! The forwarding side: to whom the target forwards what it carries, and how often.
 
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
@@ -14,8 +14,8 @@ use crate::stage::{
 };
 use crate::verdict::{Judged, Verdict, check};
 
-/// Hands two parcels over, one after the other: when the second is offered to somebody, the
-/// first one would have been.
+/// Gives the target a parcel and then a marker. Once the marker is offered to a peer, the first
+/// parcel would have been too.
 async fn marked(
     giver: &mut Link,
     first: (&Parcel, u32),
@@ -103,7 +103,7 @@ async fn not_to_giver(ctx: &mut Ctx) -> Judged {
     let (parcel, marker) = (for_nobody(ctx), for_nobody(ctx));
     stored(&mut ada, &parcel, 3).await?;
     offered(&mut cyr, &parcel).await?;
-    // What Cyr gives is offered to Ada, behind what would have been before.
+    // Cyr's marker is offered to Ada after any offer of the earlier parcel.
     stored(&mut cyr, &marker, 2).await?;
     offered(&mut ada, &marker).await?;
     check(offers_of(&ada, &parcel) == 0, || {
@@ -160,14 +160,14 @@ async fn only_on_want(ctx: &mut Ctx) -> Judged {
     fetch(&mut cyr, &marker).await?;
     answer(&mut cyr, &marker, AckResult::Stored).await;
     check(!was_handed(&cyr, &parcel), || "the envelope arrived without a Want".to_owned())?;
-    // The same link, the same envelope: now it is wanted.
+    // Same link and envelope, but now it is requested.
     want(&mut cyr, &parcel).await;
     handed(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
     cleared(&mut ada, &[&parcel, &marker]).await
 }
 
-/// Cyr knows an id before the target has the envelope.
+/// Cyr requests an id before the target has the envelope.
 async fn want_unoffered(ctx: &mut Ctx) -> Judged {
     let [(_, mut ada), _, (_, mut cyr)] = contacts(ctx).await?;
     let (parcel, marker) = (for_nobody(ctx), for_nobody(ctx));
@@ -181,7 +181,7 @@ async fn want_unoffered(ctx: &mut Ctx) -> Judged {
     check(!was_handed(&cyr, &parcel), || {
         "the envelope is spread for a Want that preceded its offer".to_owned()
     })?;
-    // What came later was offered, so this has to be, too.
+    // The later marker was offered, so this must have been too.
     check(is_offered(&mut cyr, &parcel).await?, || {
         "the envelope is not offered to a peer that sent an early Want".to_owned()
     })?;
@@ -213,7 +213,7 @@ async fn one_at_a_time(ctx: &mut Ctx) -> Judged {
     want(&mut ben, &parcel).await;
     handed(&mut ben, &parcel).await?;
     want(&mut cyr, &parcel).await;
-    // Twice: what follows from a frame may come behind the answer to the next one.
+    // Twice, because a frame's effects may follow the response to the next frame.
     settle(&mut cyr).await?;
     settle(&mut cyr).await?;
     check(!was_handed(&cyr, &parcel), || {
@@ -232,7 +232,7 @@ async fn cut_before_answer(ctx: &mut Ctx) -> Judged {
     offered(&mut cyr, &parcel).await?;
     fetch(&mut ben, &parcel).await?;
     want(&mut cyr, &parcel).await;
-    // The link is cut, and nobody knows whether the copy arrived.
+    // Cut the link, so that the target cannot know whether the copy arrived.
     drop(ben);
     let msg = handed(&mut cyr, &parcel).await?;
     answer(&mut cyr, &parcel, AckResult::Stored).await;
@@ -286,8 +286,8 @@ async fn stamp_intact(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&parcel]).await
 }
 
-/// Ada to the target to Cyr, who hands it to the target's other contact by way of the target
-/// again: three hops through two carriers, and each envelope arrives once.
+/// Ada gives an envelope to the target, which forwards it to Cyr, who returns it to the target for
+/// Ben: three hops through two carriers, and the envelope arrives once.
 async fn hops(ctx: &mut Ctx) -> Judged {
     let [(_, mut ada), (ben, to_ben), (cyr, mut to_cyr)] = contacts(ctx).await?;
     drop(to_ben);
@@ -296,7 +296,7 @@ async fn hops(ctx: &mut Ctx) -> Judged {
     let msg = fetch(&mut to_cyr, &parcel).await?;
     answer(&mut to_cyr, &parcel, AckResult::Stored).await;
     settle(&mut to_cyr).await?;
-    // Cyr, carrying too, meets the target again.
+    // Cyr, now also a carrier, reconnects to the target.
     drop(to_cyr);
     let mut to_cyr = arrive(ctx, &cyr, &Start::default()).await?;
     crate::stage::gives(&mut to_cyr, &parcel, msg.ttl, AckResult::Duplicate).await?;
@@ -314,7 +314,7 @@ async fn three_at_once(ctx: &mut Ctx) -> Judged {
     let sets: Vec<Vec<Parcel>> =
         (0..3).map(|_| (0..EACH).map(|_| parcel_for(ctx, &ben)).collect()).collect();
     for ((one, two), three) in sets[0].iter().zip(&sets[1]).zip(&sets[2]) {
-        // The same moment on three links, with each answer outstanding.
+        // Send on three links at once, without waiting for responses.
         ada.send(&one.frame(2)).await;
         cyr.send(&two.frame(2)).await;
         to_ben.send(&three.frame(2)).await;
@@ -339,20 +339,20 @@ async fn three_at_once(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &all).await
 }
 
-/// Ben offers one id and hands over another envelope.
+/// Ben offers one id but sends a different envelope.
 async fn other_than_offered(ctx: &mut Ctx) -> Judged {
     let [(_, mut ada), (_, mut ben), _] = contacts(ctx).await?;
     let (offered_id, handed) = (for_nobody(ctx), for_nobody(ctx));
     offer(&mut ben, &[&offered_id]).await;
     wanted(&mut ben, &offered_id).await?;
-    // It is named by its own bytes.
+    // Its id is computed from its bytes.
     stored(&mut ben, &handed, 2).await?;
-    // What was offered is not there: it is new to the target.
+    // The offered envelope was never received, so it is new to the target.
     stored(&mut ada, &offered_id, 2).await?;
     cleared(&mut ada, &[&offered_id, &handed]).await
 }
 
-/// An envelope with an extension that nobody knows, as it came and as it goes on.
+/// An envelope with an unknown extension is forwarded unchanged.
 async fn as_it_came(ctx: &mut Ctx) -> Judged {
     let [(_, mut ada), (_, mut ben), _] = contacts(ctx).await?;
     let mailbox = public(&ctx.fresh.array());
@@ -369,7 +369,7 @@ async fn as_it_came(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&parcel]).await
 }
 
-/// A key that is not that of the envelope, and then the right one.
+/// Sends a wrong purge key, and then the right one.
 async fn wrong_key(ctx: &mut Ctx) -> Judged {
     let [(_, mut ada), (_, mut ben), _] = contacts(ctx).await?;
     let parcel = for_nobody(ctx);
@@ -381,7 +381,7 @@ async fn wrong_key(ctx: &mut Ctx) -> Judged {
     answer(&mut ben, &parcel, AckResult::Stored).await;
     check(kept.envelope == parcel.bytes, || "a different envelope arrives".to_owned())?;
     cleared(&mut ada, &[&parcel]).await?;
-    // It is forgotten now: it is offered to nobody who comes later.
+    // It is now purged, so it is not offered to a later peer.
     let mut cyr = arrive(ctx, &Person::contact(2), &Start::default()).await?;
     settle(&mut cyr).await?;
     check(offers_of(&cyr, &parcel) == 0, || {
@@ -389,7 +389,7 @@ async fn wrong_key(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("carry.spread", "CAR-04",

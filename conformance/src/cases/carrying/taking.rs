@@ -1,4 +1,4 @@
-//! The taker's side: what the target wants, takes in, keeps and forgets.
+//! The receiving side: what the target requests, accepts, stores and purges.
 
 use std::collections::BTreeSet;
 use std::time::Instant;
@@ -36,7 +36,7 @@ async fn raised(ctx: &mut Ctx) -> Judged {
     let (parcel, marker) = (for_nobody(ctx), for_nobody(ctx));
     stored(&mut ada, &parcel, 0).await?;
     gives(&mut ben, &parcel, 2, AckResult::Duplicate).await?;
-    // What may go round from now on is offered, so this has to be, too.
+    // The forwardable marker is offered, so the parcel must be too.
     stored(&mut ada, &marker, 2).await?;
     offered(&mut cyr, &marker).await?;
     check(is_offered(&mut cyr, &parcel).await?, || "ttl 0 was not raised to 2".to_owned())?;
@@ -59,7 +59,7 @@ async fn clamped(ctx: &mut Ctx, again: bool) -> Judged {
     cleared(&mut ada, &[&parcel]).await
 }
 
-/// An envelope that expires in so many hours, or did.
+/// Returns an envelope that expires `hours` from now, which may be negative.
 fn expiring(ctx: &mut Ctx, hours: i64) -> Parcel {
     let mailbox = public(&ctx.fresh.array());
     let now = ctx.now();
@@ -100,7 +100,7 @@ async fn quota(ctx: &mut Ctx, size: usize, most: usize) -> Judged {
         format!("refused with {} instead of QUOTA", words(&ack))
     })?;
     check(held.len() > most / 2, || format!("no more than {} are stored", held.len()))?;
-    // The quota is the giver's: somebody else's is stored, and nothing made room for it.
+    // The quota is per peer: another peer's envelope is stored, and nothing is evicted for it.
     stored(&mut cyr, &parcel, 0).await?;
     gives(&mut ada, &held[0], 0, AckResult::Duplicate).await?;
     let all: Vec<&Parcel> = held.iter().chain([&parcel]).collect();
@@ -131,7 +131,7 @@ async fn wants_once(ctx: &mut Ctx) -> Judged {
     offer(&mut cyr, &[&marker]).await;
     wanted(&mut cyr, &marker).await?;
     check(!was_wanted(&cyr, &parcel), || "the target wants one envelope on two links".to_owned())?;
-    // The link on which it was wanted ends: another one has it.
+    // The link on which it was requested closes, so it is requested from another.
     drop(ada);
     wanted(&mut cyr, &parcel).await?;
     stored(&mut cyr, &parcel, 0).await?;
@@ -157,8 +157,8 @@ async fn wants_of_stranger(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&parcel]).await
 }
 
-/// Two for Ben; a key of the first is shown by somebody in between. The right one of a contact
-/// has it forgotten, and no other.
+/// Stores two envelopes for Ben, then another peer presents a purge key for the first. Only the
+/// right key from a contact purges it.
 async fn purged(ctx: &mut Ctx, right: bool, contact: bool) -> Judged {
     let ben = Person::contact(1);
     let mut ada = arrive(ctx, &Person::contact(0), &Start::default()).await?;
@@ -205,7 +205,7 @@ async fn proof_first(ctx: &mut Ctx) -> Judged {
     check(!was_handed(&link, &parcel) && offers_of(&link, &parcel) == 0, || {
         "the envelope was handed to a peer that has not proved the mailbox".to_owned()
     })?;
-    // An acknowledgement of what was not handed over here means nothing (GSP-15).
+    // An acknowledgement for an envelope not sent on this link is ignored (GSP-15).
     answer(&mut link, &parcel, AckResult::Stored).await;
     settle(&mut link).await?;
     crate::stage::prove(&mut link, &ben).await;
@@ -225,7 +225,7 @@ async fn store_id(ctx: &mut Ctx, other: bool) -> Judged {
     settle(&mut link).await?;
     stored(&mut ada, &marker, 0).await?;
     handed(&mut link, &marker).await?;
-    // Not answered: while the link lives the marker is on its way there.
+    // Unanswered: the marker stays in flight as long as the link is up.
     drop(link);
     let start = Start { store_id: other.then(|| ctx.fresh.array()), ..Start::default() };
     let mut link = arrive(ctx, &ben, &start).await?;
@@ -257,9 +257,9 @@ async fn window(ctx: &mut Ctx) -> Judged {
     let mut open: BTreeSet<[u8; 32]> = parcels.iter().map(|parcel| parcel.id).collect();
     let mut judged = 0;
     while !open.is_empty() {
-        // Among them may be what earlier cases were still owed.
+        // These may include envelopes left over from earlier cases.
         let next = link.expect(any).await.map_err(came("the next envelope"))?;
-        // At most eight are answered as junk on one link, so not each is judged so.
+        // At most eight junk frames are answered per link, so only check a few this way.
         if judged < 4 {
             judged += 1;
             settle(&mut link).await?;
@@ -304,7 +304,7 @@ async fn kill_forgotten(ctx: &mut Ctx) -> Judged {
     gives(&mut ada, &parcel, 2, AckResult::Duplicate).await
 }
 
-/// More frames at once than a second has room for.
+/// Sends a burst of frames that exceeds the per-second limit.
 async fn frames_a_second(ctx: &mut Ctx) -> Judged {
     const FRAMES: usize = 160;
     let mut ada = arrive(ctx, &Person::contact(0), &Start::default()).await?;
@@ -322,7 +322,7 @@ async fn frames_a_second(ctx: &mut Ctx) -> Judged {
 }
 
 async fn two_offers(ctx: &mut Ctx) -> Judged {
-    // The recipient's own envelope is offered to nobody while the want of another is open.
+    // While the target's own request for the envelope is pending, it offers it to no one.
     let [(_, mut ada), (_, mut ben), (_, mut cyr)] = contacts(ctx).await?;
     let parcel = for_nobody(ctx);
     offer(&mut ada, &[&parcel]).await;
@@ -337,7 +337,7 @@ async fn two_offers(ctx: &mut Ctx) -> Judged {
     cleared(&mut ada, &[&parcel]).await
 }
 
-/// More offers on one link than a taker remembers; what it wants is counted.
+/// Sends more offers on one link than a node remembers, and counts its requests.
 async fn offers_remembered(ctx: &mut Ctx) -> Judged {
     const FRAMES: usize = 20;
     let mut ada = arrive(ctx, &Person::contact(0), &Start::default()).await?;
@@ -345,7 +345,7 @@ async fn offers_remembered(ctx: &mut Ctx) -> Judged {
         let ids = (0..256).map(|_| ctx.fresh.array::<32>().to_vec()).collect();
         ada.send(&Frame::Have(v1::Have { ids })).await;
     }
-    // It may want in bundles, and late: the last one comes within as long as the first took.
+    // Requests may be batched and late; allow as long for the last one as the first took.
     let begun = Instant::now();
     let first = ada.expect(|frame| matches!(frame, Frame::Want(_)).then(|| frame.clone())).await;
     ada.passed_over.push(first.map_err(came("the target wants nothing"))?);
@@ -361,7 +361,7 @@ async fn offers_remembered(ctx: &mut Ctx) -> Judged {
     check(wanted <= 4096, || format!("{} are offered, and the target wants {wanted}", FRAMES * 256))
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("carry.from-stranger", "CAR-01",

@@ -1,4 +1,4 @@
-//! Requests that the target's user answers, and contacts whom it removes (`spec/contacts.md`,
+//! Requests that the target's user answers, and contacts that the user removes (`spec/contacts.md`,
 //! sections 3 to 5).
 
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ use crate::written::{Written, came_so_far, next, taken};
 const DAY_MS: u64 = 24 * HOUR_MS;
 const FULL_RETRY_S: u32 = 3600;
 
-/// A stranger whose request is open.
+/// A stranger with a pending request.
 struct Open {
     user: Operated,
     visit: Visit,
@@ -53,7 +53,7 @@ impl Open {
         self.user.control.about(what, &self.visit.person).await.map(drop)
     }
 
-    /// The same message in another envelope.
+    /// Resends the same message in a new envelope.
     async fn again(&mut self, ctx: &mut Ctx) -> Judged {
         let mut letter = self.letter.clone();
         letter.eseed = ctx.fresh.array();
@@ -97,13 +97,13 @@ async fn declined(ctx: &mut Ctx) -> Judged {
     let mut open = Open::new(ctx, &json!({})).await?;
     open.answers("requests.decline").await?;
     check(open.requests().await? == 0, || "a declined request is shown".to_owned())?;
-    // Of the message there is its id, for 90 days, over restarts.
+    // The message id is remembered for 90 days, across restarts.
     open.user.restart(ctx).await?;
     let mut visit = Visit::of(ctx, open.visit.person.clone()).await?;
     std::mem::swap(&mut open.visit, &mut visit);
     open.again(ctx).await?;
     check(open.requests().await? == 0, || "a declined request is shown again".to_owned())?;
-    // Of her there is nothing: she can ask again.
+    // Nothing is stored about her, so she can send a new request.
     let next = open.visit.request(ctx)?;
     let ack = open.visit.give(&next).await?;
     check(is(&ack, AckResult::Stored), || format!("her second request: {}", words(&ack)))
@@ -112,7 +112,7 @@ async fn declined(ctx: &mut Ctx) -> Judged {
 async fn no_receipt(ctx: &mut Ctx) -> Judged {
     let mut open = Open::new(ctx, &json!({"request_receipts": false})).await?;
     let (eve, ada) = (open.visit.person.clone(), Person::contact(0));
-    // What is due to a contact meanwhile comes.
+    // Meanwhile a contact does get her receipt.
     let (mut to_ada, card) = meet(ctx, &ada, &Start::default()).await?;
     let marker = text(ctx, &ada, &card)?;
     stored(&mut to_ada, &marker.parcel, 0).await?;
@@ -133,7 +133,7 @@ async fn no_receipt(ctx: &mut Ctx) -> Judged {
     accept_comes(&mut link, &eve, &id).await
 }
 
-/// Who asks may have a receipt for that, and for nothing else.
+/// A requester may get a receipt for the request, but for nothing else.
 async fn text_of_who_asks(ctx: &mut Ctx) -> Judged {
     let open = Open::new(ctx, &json!({})).await?;
     let (eve, ada) = (open.visit.person.clone(), Person::contact(0));
@@ -142,7 +142,7 @@ async fn text_of_who_asks(ctx: &mut Ctx) -> Judged {
     let intro = open.visit.card.mailbox(0).expect("a card has an intro mailbox (IDN-40)");
     let hers = text_changed(ctx, &eve, &open.visit.card, |l| l.envelope.mailbox = intro)?;
     crate::stage::refused(&mut link, &hers.parcel, RefusalReason::NotForMe).await?;
-    // What is due to a contact meanwhile comes.
+    // Meanwhile a contact does get her receipt.
     let (mut to_ada, card) = meet(ctx, &ada, &Start::default()).await?;
     let marker = text(ctx, &ada, &card)?;
     stored(&mut to_ada, &marker.parcel, 0).await?;
@@ -154,7 +154,7 @@ async fn text_of_who_asks(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Ada brings what Dan wrote, who is blocked and then is not.
+/// Ada forwards messages from Dan, who is first blocked and then unblocked.
 async fn blocked(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let (ada, dan) = (Person::contact(0), Person::published(BLOCKED));
@@ -169,7 +169,7 @@ async fn blocked(ctx: &mut Ctx) -> Judged {
     crate::stage::refused(&mut link, &third.parcel, RefusalReason::NotForMe).await
 }
 
-/// Requests of as many strangers, from `seq` on, at a relay of the target's.
+/// Queues one stranger's request per sequence number at one of the target's relays.
 fn at_relay(
     ctx: &mut Ctx,
     relay: &Served,
@@ -188,7 +188,7 @@ fn at_relay(
     Ok(())
 }
 
-/// Waits until so many requests are open.
+/// Waits until `count` requests are pending.
 async fn opened(user: &mut Operated, count: usize) -> Judged {
     let until = tokio::time::Instant::now() + crate::cases::relaying::PATIENCE;
     loop {
@@ -199,7 +199,7 @@ async fn opened(user: &mut Operated, count: usize) -> Judged {
         if tokio::time::Instant::now() > until {
             return Err(Verdict::Inconclusive(format!("{found} of {count} requests are pending")));
         }
-        // The condition is the count; this only keeps the loop from spinning.
+        // The loop ends on the count; the sleep only avoids spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
     }
 }
@@ -216,8 +216,8 @@ async fn one_relay(ctx: &mut Ctx) -> Judged {
     opened(&mut user, KEPT as usize).await
 }
 
-/// Waits until what lies in a mailbox at a relay, before this sequence, was judged: a text of
-/// Ada's behind it is shown.
+/// Waits until the target has processed a relay mailbox up to this sequence number, by queueing a
+/// text from Ada behind it and waiting for that to be shown.
 async fn judged(
     ctx: &mut Ctx,
     relay: &Served,
@@ -237,14 +237,14 @@ async fn judged(
         if tokio::time::Instant::now() > until {
             return Err(Verdict::Inconclusive("the marker after them is not shown".to_owned()));
         }
-        // The condition is the text; this only keeps the loop from spinning.
+        // The loop ends on the text; the sleep only avoids spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
     }
     Ok(())
 }
 
-/// A request that comes by a relay, where nobody is on a link who could be judged in its place:
-/// it is not shown, and a stranger's for the intro mailbox is.
+/// Sends a request through a relay, where there is no link peer to judge instead of the sender. It
+/// must not be shown, while a stranger's request for the intro mailbox must be.
 async fn not_shown(ctx: &mut Ctx, from: &Person, kind: u8) -> Judged {
     let one = Served::start(ctx, "relay-1").await?;
     let mut user = ctx.own_user(&json!({"relays": [one.setting()]})).await?;
@@ -278,7 +278,7 @@ async fn thirty_two(ctx: &mut Ctx) -> Judged {
     at_relay(ctx, &one, &card, 1..=16)?;
     at_relay(ctx, &two, &card, 1..=15)?;
     opened(&mut user, 31).await?;
-    // The 32nd has room, on a link; the 33rd has none.
+    // The 32nd request, sent on a link, fits; the 33rd does not.
     for (number, room) in [(32, true), (33, false)] {
         let eve = Person::stranger(&mut ctx.fresh);
         let mut visit = Visit::of(ctx, eve).await?;
@@ -298,7 +298,7 @@ async fn removed(ctx: &mut Ctx) -> Judged {
     taken(&mut link, &ada, &id).await?;
     user.control.about("contacts.remove", &ada).await?;
     user.control.shows(&id, "cancelled").await?;
-    // Accepted again, she is not given it, though its hour has come.
+    // Once re-added, she does not get the message, although its retry is due.
     let card = hex(&ada.card_bytes(1, ctx.now()));
     user.control.have("contacts.import", json!({"card": card})).await?;
     user.control.advance(ctx, HOUR_MS + 300_000).await?;
@@ -307,7 +307,7 @@ async fn removed(ctx: &mut Ctx) -> Judged {
     check(came_so_far(&link, &ada, &id) == 0, || "a cancelled message arrives".to_owned())
 }
 
-/// Removing somebody, or blocking them, makes what they know useless.
+/// Removing or blocking a contact rotates the secrets they know.
 async fn new_secrets(ctx: &mut Ctx, how: &str) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let before = user.control.card().await?;
@@ -325,7 +325,7 @@ async fn new_secrets(ctx: &mut Ctx, how: &str) -> Judged {
     check(!stays, || "a sealing key is unchanged".to_owned())
 }
 
-/// Removes Cyr while Ada is away; the target's card of before.
+/// Removes Cyr while Ada is offline. Returns the target's previous card.
 async fn without_cyr(ctx: &mut Ctx) -> Result<(Operated, Card), Verdict> {
     let mut user = ctx.own_user(&json!({})).await?;
     let (_link, card) = meet(ctx, &Person::contact(0), &Start::default()).await?;
@@ -373,7 +373,7 @@ async fn old_mailbox(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("request.accept", "REQ-20",

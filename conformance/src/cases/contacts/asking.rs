@@ -1,4 +1,4 @@
-//! Requests that the target's user makes (`spec/contacts.md`, section 2; REQ-33).
+//! Contact requests sent by the target's user (`spec/contacts.md`, section 2; REQ-33).
 
 use serde_json::json;
 
@@ -39,7 +39,7 @@ impl Scene {
         self.user.control.have("contacts.add", arguments).await.map(drop)
     }
 
-    /// A link of hers, on which she shows her intro card.
+    /// Opens a link from Eve and presents her intro card.
     async fn arrives(&self, ctx: &mut Ctx) -> Result<Box<Link>, Verdict> {
         let card = self.eve.card_bytes(0, ctx.now());
         self.arrives_with(ctx, card).await
@@ -52,7 +52,7 @@ impl Scene {
         Ok(link)
     }
 
-    /// The request that comes to her, which she answers with `STORED`.
+    /// Receives the request and acknowledges it with `STORED`.
     async fn asked(&self, link: &mut Link) -> Result<Written, Verdict> {
         let written = self.next(link, &self.eve.sealing_key()).await?;
         answer(link, &written.parcel(), AckResult::Stored).await;
@@ -72,7 +72,7 @@ impl Scene {
         })
     }
 
-    /// No request but those with these ids is there for her.
+    /// Checks that she gets no requests other than those in `known`.
     async fn nothing_but(&self, link: &mut Link, known: &[[u8; 32]]) -> Judged {
         settle(link).await?;
         let (me, key) = (self.eve.identity(), self.eve.sealing_key());
@@ -98,13 +98,13 @@ async fn made(ctx: &mut Ctx) -> Judged {
         other => Err(Verdict::Fail(format!("unexpected response: {other:?}"))),
     };
     said("it is me", &written)?;
-    // Without a text, too, when the intro card is here.
+    // Also without a text, once the target has the intro card.
     let scene = Scene::new(ctx, "").await?;
     let mut link = scene.arrives(ctx).await?;
     said("", &scene.asked(&mut link).await?)
 }
 
-/// She is there, and her intro card with her, before the user adds her.
+/// She is linked and has presented her intro card before the user adds her.
 async fn linked_before(ctx: &mut Ctx) -> Judged {
     let user = ctx.own_user(&json!({})).await?;
     let mut scene = Scene { user, eve: Person::stranger(&mut ctx.fresh) };
@@ -119,20 +119,20 @@ async fn once(ctx: &mut Ctx) -> Judged {
     let mut link = scene.arrives(ctx).await?;
     let first = scene.asked(&mut link).await?.id();
     scene.add("").await?;
-    // On the link that is there, and on the next.
+    // Neither on the existing link nor on the next.
     scene.nothing_but(&mut link, &[first]).await?;
     let mut link = scene.arrives(ctx).await?;
     scene.nothing_but(&mut link, &[first]).await?;
     scene.add("second").await?;
     let second = scene.asked(&mut link).await?.id();
     check(second != first, || "the request with a different text is the same message".to_owned())?;
-    // The first was given up: its hour comes and it does not.
+    // The first was cancelled, so it is not resent when its retry is due.
     scene.user.control.advance(ctx, HOUR_MS + 300_000).await?;
     let mut link = scene.arrives(ctx).await?;
     scene.nothing_but(&mut link, &[second]).await
 }
 
-/// Her intro card has two keys, both good now.
+/// Her intro card has two keys, both currently valid.
 async fn sealed_to(ctx: &mut Ctx) -> Judged {
     let scene = Scene::new(ctx, "which key").await?;
     let newer = SealingKey::new(&ctx.fresh.array());
@@ -164,7 +164,7 @@ async fn not_carried(ctx: &mut Ctx) -> Judged {
     let written = scene.asked(&mut link).await?;
     check(written.msg.ttl == 0, || format!("the request arrives with ttl {}", written.msg.ttl))?;
     drop(link);
-    // She is away; Ben could carry it, now and at the next timed try.
+    // She is offline, so Ben could carry it, both now and at the next timed retry.
     for _ in 0..2 {
         let mut to_ben = arrive(ctx, &Person::contact(1), &Start::default()).await?;
         settle(&mut to_ben).await?;
@@ -229,7 +229,7 @@ async fn accepted(ctx: &mut Ctx) -> Judged {
     let card = scene.eve.card_bytes(1, ctx.now());
     let mut link = scene.arrives_with(ctx, card.clone()).await?;
     let target = scene.user.control.card().await?;
-    // Of what the user has given up since, and of nothing that there is.
+    // Accepts for a request the user has since cancelled, and for an unknown one.
     for other in [given_up, ctx.fresh.array()] {
         let body = contact_accept(other, &card);
         send(ctx, &mut link, &scene.eve, &target, kind::CONTACT_ACCEPT, body).await?;
@@ -245,7 +245,7 @@ async fn accepted(ctx: &mut Ctx) -> Judged {
     scene.user.control.shows(&request, "delivered").await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("ask.made", "REQ-01",

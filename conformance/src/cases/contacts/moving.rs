@@ -1,5 +1,5 @@
-//! Contacts whose key was lost or stolen (`spec/contacts.md`, section 7). Each case has a target
-//! of its own: what is said there of Ada holds for ever.
+//! Identity changes of contacts whose key was lost or stolen (`spec/contacts.md`, section 7). Each
+//! case has its own target, because statements about Ada are permanent.
 
 use serde_json::json;
 
@@ -19,7 +19,7 @@ use crate::stage::{Start, arrive, begin, settle};
 use crate::verdict::{Judged, Verdict, check};
 use crate::written::next;
 
-/// Ada, who has shown the hash of the key on her paper.
+/// A target to which Ada has presented the hash of her recovery key.
 struct Scene {
     user: Operated,
     ada: Person,
@@ -35,7 +35,7 @@ impl Scene {
         Ok(scene)
     }
 
-    /// A link of hers on which she shows a card with this in its `ext`, and that ends.
+    /// Presents a card of Ada's with this `ext` on a link, then closes the link.
     async fn ada_shows(&self, ctx: &mut Ctx, later: u64, ext: Vec<u8>) -> Judged {
         let mut card = self.ada.card(1, ctx.now());
         (card.seq, card.ext) = (card.seq + later, ext);
@@ -44,12 +44,12 @@ impl Scene {
         settle(&mut link).await
     }
 
-    /// What her paper says of her and this heir.
+    /// Returns a statement, signed with her recovery key, that names this successor.
     fn says(&self, heir: &Person) -> Statement {
         Statement::made(&self.paper, self.ada.identity(), heir.identity(), [7; 32])
     }
 
-    /// A stranger who shows these statements, on a link.
+    /// Opens a link from a stranger who presents these statements.
     async fn claims(
         &self,
         ctx: &mut Ctx,
@@ -66,7 +66,8 @@ impl Scene {
         Ok(link)
     }
 
-    /// A stranger who is none for the target, or is one, after they have shown these statements.
+    /// Checks whether the target treats a stranger as a contact after they present these
+    /// statements.
     async fn judged(
         &self,
         ctx: &mut Ctx,
@@ -90,7 +91,7 @@ impl Scene {
     }
 }
 
-/// Whether the peer of a link was shown what contacts alone are shown.
+/// Returns true if the target sent its contact card on this link.
 fn is_contact(link: &Link) -> bool {
     link.passed_over.iter().any(|frame| match frame {
         Frame::Card(card) => Card::read(&card.card).is_ok_and(|card| card.kind == 1),
@@ -178,7 +179,7 @@ async fn revoked(ctx: &mut Ctx) -> Judged {
     let mut link = arrive(ctx, &scene.ada, &Start::default()).await?;
     let card = card.signed(&scene.ada.identity_seed);
     link.send(&Frame::Card(crate::stack::v1::Card { card })).await;
-    // The link ends, whatever else comes on it.
+    // The link must close, whatever else arrives on it.
     match link.expect(|_| None::<()>).await {
         Err(Ended::Closed) => {}
         _ => return Err(Verdict::Fail("the link continues".to_owned())),
@@ -187,7 +188,7 @@ async fn revoked(ctx: &mut Ctx) -> Judged {
     ctx.still_serves().await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("moved.follows", "REQ-40",

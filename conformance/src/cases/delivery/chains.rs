@@ -1,5 +1,4 @@
-//! Chains: what is missing, and what is asked for again (`spec/delivery.md`, section 4;
-//! SEA-52).
+//! Message chains: gap detection and resend requests (`spec/delivery.md`, section 4; SEA-52).
 
 use serde_json::json;
 
@@ -64,7 +63,7 @@ async fn replaced(ctx: &mut Ctx) -> Judged {
     numbered(ctx, &mut link, &ada, &card, (new, 3)).await?;
     numbered(ctx, &mut link, &ada, &card, (old, 9)).await?;
     user.control.advance(ctx, MINUTE_MS + 1000).await?;
-    // Only the second of the new chain.
+    // Only the second message of the new chain is missing.
     is_missing(&mut user.control, &ada, 1).await
 }
 
@@ -80,7 +79,7 @@ async fn sent_again(ctx: &mut Ctx) -> Judged {
         ids.push(id);
         first.push(written);
     }
-    // One has a receipt, the third is given up.
+    // The first has a receipt, and the third is cancelled.
     confirm(ctx, &mut link, &ada, &card, &[first[0].confirmation()]).await?;
     user.control.have("cancel", json!({"message_id": hex(&ids[2])})).await?;
     let chain = first[0].opened.signed.chain_id;
@@ -99,7 +98,7 @@ async fn sent_again(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// What had come a week ago is not drawn out by whoever has her key.
+/// A holder of her key cannot extract messages that were delivered a week ago.
 async fn long_ago(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
@@ -132,7 +131,7 @@ async fn asked_too_often(ctx: &mut Ctx) -> Judged {
     send(ctx, &mut link, &ada, &card, kind::RESEND_REQUEST, body.clone()).await?;
     taken(&mut link, &ada, &id).await?;
     send(ctx, &mut link, &ada, &card, kind::RESEND_REQUEST, body.clone()).await?;
-    // What is due to her meanwhile comes.
+    // Meanwhile she does get a receipt that is due.
     let marker = text(ctx, &ada, &card)?;
     stored(&mut link, &marker.parcel, 0).await?;
     confirmed(&mut link, &ada, &marker).await?;
@@ -145,7 +144,8 @@ async fn asked_too_often(ctx: &mut Ctx) -> Judged {
     taken(&mut link, &ada, &id).await.map(drop)
 }
 
-/// Ada has a message, and then a new store and another key: it comes again, to that.
+/// Ada receives a message, then has a new store and key. The message is resent, sealed to the new
+/// key.
 async fn other_store(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
@@ -188,7 +188,7 @@ async fn numbers(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// What came last stands where its number says, and nothing else moves.
+/// A late message is placed by its counter, and no other message moves.
 async fn by_number(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
@@ -222,7 +222,7 @@ async fn order_stays(ctx: &mut Ctx) -> Judged {
     check(before.len() == 3 && after == before, || format!("{before:?} are now shown as {after:?}"))
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("chain.missing", "DLV-21",

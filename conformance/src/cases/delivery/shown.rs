@@ -1,4 +1,4 @@
-//! What the user is shown of a message, and on what it rests (`spec/delivery.md`, sections 1
+//! The delivery state shown to the user, and the evidence for it (`spec/delivery.md`, sections 1
 //! and 3).
 
 use serde_json::json;
@@ -14,7 +14,7 @@ use crate::stage::{Start, answer, arrive, meet, settle, stored, text_changed};
 use crate::verdict::{Judged, Verdict, check};
 use crate::written::{comes, confirm, decline, taken};
 
-/// A target whose user has written to Ada, who is linked and takes envelopes.
+/// A target whose user has written to Ada, who is linked and accepts envelopes.
 struct Scene {
     user: Operated,
     ada: Person,
@@ -27,7 +27,7 @@ impl Scene {
     async fn new(ctx: &mut Ctx) -> Result<Self, Verdict> {
         let mut user = ctx.own_user(&json!({})).await?;
         let ada = Person::contact(0);
-        // Her published key has ended; this one is good.
+        // Her published key has expired, so present a valid one.
         drop(arrive(ctx, &ada, &Start::quiet()).await?);
         let message_id = user.control.send(&ada, "how it goes").await?;
         user.control.shows(&message_id, "queued").await?;
@@ -47,7 +47,7 @@ async fn handed(ctx: &mut Ctx) -> Judged {
     decline(&mut scene.link, &written, RefusalReason::Quota).await;
     settle(&mut scene.link).await?;
     scene.shows("queued").await?;
-    // On a new link it comes again.
+    // It is resent on a new link.
     let mut link = arrive(ctx, &scene.ada, &Start::default()).await?;
     let again = comes(&mut link, &scene.ada, &scene.message_id).await?;
     answer(&mut link, &again.parcel(), AckResult::Duplicate).await;
@@ -61,7 +61,7 @@ async fn not_without_receipt(ctx: &mut Ctx) -> Judged {
     let mut scene = Scene::new(ctx).await?;
     let written = taken(&mut scene.link, &scene.ada, &scene.message_id).await?;
     scene.shows("handed").await?;
-    // A receipt, but of another message.
+    // A receipt for a different message.
     let mut other = written.confirmation();
     other.message_id = ctx.fresh.array();
     let Scene { ada, link, card, .. } = &mut scene;
@@ -85,7 +85,7 @@ async fn other_words(ctx: &mut Ctx) -> Judged {
     scene.shows("delivered").await
 }
 
-/// Ben confirms what Ada has, in the right words.
+/// Ben sends an otherwise correct receipt for Ada's message.
 async fn of_another(ctx: &mut Ctx) -> Judged {
     let mut scene = Scene::new(ctx).await?;
     let written = taken(&mut scene.link, &scene.ada, &scene.message_id).await?;
@@ -115,7 +115,8 @@ async fn after_restart(ctx: &mut Ctx) -> Judged {
     scene.user.control.shows(&queued, "queued").await
 }
 
-/// Cancelled is shown before handed, delivered before cancelled, read before all.
+/// State precedence: cancelled overrides handed, delivered overrides cancelled, and read overrides
+/// all.
 async fn in_order(ctx: &mut Ctx) -> Judged {
     let mut scene = Scene::new(ctx).await?;
     let written = taken(&mut scene.link, &scene.ada, &scene.message_id).await?;
@@ -146,7 +147,7 @@ async fn of_newer_version(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("state.handed", "DLV-03",

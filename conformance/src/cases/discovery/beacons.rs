@@ -1,4 +1,4 @@
-//! Beacons of the target: what is in them, and when they come (`spec/discovery.md`).
+//! Content and timing of the target's beacons (`spec/discovery.md`).
 
 use std::net::SocketAddrV4;
 use std::time::Duration;
@@ -15,7 +15,7 @@ use crate::nearby::{self, Ear, Heard, Host, Mouth, next_ttl};
 use crate::people::Person;
 use crate::verdict::{Judged, Verdict, check};
 
-/// Between the quick beacons and the next one there are 4 s.
+/// There are 4 s between the initial quick beacons and the next one.
 async fn unprovoked(ctx: &mut Ctx) -> Judged {
     let ear = ear(ctx)?;
     let usual = ctx.target.port();
@@ -29,7 +29,7 @@ async fn unprovoked(ctx: &mut Ctx) -> Judged {
     let mut taken = Vec::new();
     while last.at.elapsed() < Duration::from_secs(3) {
         host.say(&host.beacon().encode_to_vec(), "a beacon");
-        // Who is dialled says nothing: a dial that fails is a reason for a beacon.
+        // Keep dials open, because a failed dial is a reason to send a beacon.
         taken.extend(host.dialled(Instant::now() + SOON).await);
     }
     let more = ear.all(|heard| heard.at > last.at && heard.at < last.at + Duration::from_secs(3));
@@ -54,7 +54,7 @@ async fn content(ctx: &mut Ctx) -> Judged {
     let beacon =
         beacon.ok_or_else(|| Verdict::Fail("the target's beacon is invalid".to_owned()))?;
     check(beacon.version == 1, || format!("version {}", beacon.version))?;
-    // Exactly these three fields: written again they are as long.
+    // Re-encoding gives the same length only if there are exactly these three fields.
     let again = beacon.encode_to_vec();
     check(again.len() == heard.bytes.len(), || "the beacon has more than three fields".to_owned())?;
     let person = Person::stranger(&mut ctx.fresh);
@@ -63,8 +63,8 @@ async fn content(ctx: &mut Ctx) -> Judged {
     check(auth == Some(beacon.instance_id), || "Auth has another instance id".to_owned())
 }
 
-/// A beacon of the target. None at all is its fault where the suite is on the same machine and
-/// hears a beacon of its own.
+/// Returns a beacon of the target. Receiving none is a failure if the suite is on the same host and
+/// receives its own beacon.
 async fn due(ctx: &mut Ctx, ear: &Ear) -> Result<Heard, Verdict> {
     let own = own(ctx)?;
     for _ in 0..2 {
@@ -113,7 +113,8 @@ async fn shared_port(ctx: &mut Ctx) -> Judged {
     marker(ctx).await
 }
 
-/// Other nodes on this network change the target's neighbourhood, and so its schedule.
+/// Downgrades a failure to inconclusive if other nodes on the network may have changed the target's
+/// schedule.
 fn undisturbed(ctx: &Ctx, ear: &Ear, began: Instant, judged: Judged) -> Judged {
     let own = u32::from(ctx.target.port());
     let others = ear
@@ -153,13 +154,13 @@ async fn schedule(ctx: &mut Ctx) -> Judged {
     undisturbed(ctx, &ear, began, judged)
 }
 
-/// Somebody comes after minutes in which nobody did.
+/// A peer appears after several minutes without any.
 async fn begins_again(ctx: &mut Ctx) -> Judged {
     let ear = ear(ctx)?;
     let mut user = ctx.own_user(&json!({})).await?;
     let port = ctx.target.port();
     ear.wait(port, 3, ctx.deadline).await;
-    // Each is more than the longest wait, so the next one is 24 s away at the end.
+    // Each step exceeds the longest interval, so the next beacon is 24 s away at the end.
     for _ in 0..7 {
         let moment = Instant::now();
         user.control.advance(ctx, 40_000).await?;
@@ -175,7 +176,7 @@ async fn begins_again(ctx: &mut Ctx) -> Judged {
     check(heard.is_some(), || "no beacon within 6.5 s after a link came up".to_owned())
 }
 
-/// A beacon that leads to nobody.
+/// Sends a beacon for a closed port.
 async fn closed_port(ctx: &mut Ctx) -> Judged {
     let host = host(ctx).await?;
     let (from, beacon) = (*host.address.ip(), host.beacon());
@@ -205,7 +206,7 @@ async fn apart(ctx: &mut Ctx) -> Judged {
     }
     let gaps: Vec<u128> =
         heard.windows(2).map(|two| two[1].at.duration_since(two[0].at).as_millis()).collect();
-    // One that the schedule wants may come at any time.
+    // A scheduled beacon may come at any time.
     let short = gaps.iter().filter(|gap| **gap < 900).count();
     check(short <= 1, || format!("unscheduled beacons, ms apart: {gaps:?}"))
 }
@@ -234,7 +235,7 @@ async fn no_v6_on_loopback(ctx: &mut Ctx) -> Judged {
     check(wrong.is_empty(), || "an IPv6 beacon arrived on loopback".to_owned())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("discovery.unprovoked", "DSC-26",

@@ -1,5 +1,5 @@
-//! What the target's user wrote, over hours and weeks (`spec/gossip.md`, section 5; `spec/seal.md`,
-//! section 6; `spec/carrying.md`, section 4).
+//! Outgoing messages over hours and weeks (`spec/gossip.md`, section 5; `spec/seal.md`, section 6;
+//! `spec/carrying.md`, section 4).
 
 use serde_json::json;
 
@@ -20,7 +20,7 @@ use crate::written::{Written, came_so_far, comes, comes_to, confirm, decline, ta
 const DAY_MS: u64 = 24 * HOUR_MS;
 const MINUTE_MS: u64 = 60 * 1000;
 
-/// A target whose user has written to Ada, and Ada, who has shown a card of now.
+/// Returns a target whose user has written to Ada, after she presented a current card.
 async fn writes(ctx: &mut Ctx) -> Result<(Operated, Person, [u8; 32]), Verdict> {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
@@ -29,14 +29,14 @@ async fn writes(ctx: &mut Ctx) -> Result<(Operated, Person, [u8; 32]), Verdict> 
     Ok((user, ada, id))
 }
 
-/// Ada comes again; whether the message does.
+/// Reconnects Ada and checks whether the message is sent, as `comes` expects.
 async fn visit(ctx: &mut Ctx, ada: &Person, id: &[u8; 32], comes: bool) -> Judged {
     let mut link = arrive(ctx, ada, &Start::default()).await?;
     if comes {
         return taken(&mut link, ada, id).await.map(drop);
     }
     settle(&mut link).await?;
-    // What is due comes with the answer to `Pull`; a text's receipt is later than that.
+    // Anything due is sent in response to `Pull`, which is earlier than a text's receipt.
     let card = meet(ctx, &Person::contact(1), &Start::default()).await?;
     drop(card);
     settle(&mut link).await?;
@@ -58,7 +58,7 @@ async fn timed_tries(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Goes through days, in steps that no clock is misled by.
+/// Advances the clock by days, in steps too small to be taken for a clock jump.
 async fn pass(ctx: &mut Ctx, user: &mut Operated, days: u64) -> Judged {
     for _ in 0..days {
         user.control.advance(ctx, DAY_MS).await?;
@@ -77,7 +77,7 @@ async fn clock_leaps(ctx: &mut Ctx) -> Judged {
             "50 min after the target's clock jumped by 100 days the message is shown as {state}"
         )
     })?;
-    // That was a mistake.
+    // The jump was an error, so correct it.
     user.control.set_clock(ctx, 0).await?;
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     settle(&mut link).await?;
@@ -88,9 +88,9 @@ async fn clock_back(ctx: &mut Ctx) -> Judged {
     let (mut user, ada, id) = writes(ctx).await?;
     visit(ctx, &ada, &id, true).await?;
     user.control.set_clock(ctx, -30 * DAY_MS as i64).await?;
-    // Something happens, and it notices.
+    // Trigger some activity, so that it notices.
     settle(&mut *arrive(ctx, &Person::contact(1), &Start::quiet()).await?).await?;
-    // By its own clock the next try would be in 30 days.
+    // By its own clock, the next retry would be in 30 days.
     user.control.advance(ctx, DAY_MS + 5 * MINUTE_MS).await?;
     visit(ctx, &ada, &id, true).await
 }
@@ -109,15 +109,15 @@ async fn linked_clock(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Somebody's own, with another sealing key.
+/// Returns the same person with a new sealing key.
 fn with_new_key(ctx: &mut Ctx, ada: &Person) -> Person {
     let mut changed = ada.clone();
     changed.sealing_seed = ctx.fresh.array();
     changed
 }
 
-/// Ada refuses a message, since she does not know the key, and then shows a card with another.
-/// The first envelope and the one that is sealed to that.
+/// Ada refuses a message for an unknown key, then presents a card with a new one. Returns the
+/// original and the resealed envelope.
 async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
     let (_user, ada, id) = writes(ctx).await?;
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
@@ -134,7 +134,7 @@ async fn sealed_again(ctx: &mut Ctx) -> Result<[Written; 2], Verdict> {
             _ => None,
         });
         match found.await {
-            // It was on its way before the target had read the card.
+            // It was in flight before the target read the card.
             Ok(None) => decline(&mut link, &first, RefusalReason::UnknownKey).await,
             Ok(Some(again)) => return Ok([first, again]),
             Err(ended) => {
@@ -178,7 +178,7 @@ async fn little_life(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Ada has another contact mailbox, and proves only that.
+/// Ada has a new contact mailbox, and proves only that one.
 async fn other_mailbox(ctx: &mut Ctx) -> Judged {
     let (_user, ada, id) = writes(ctx).await?;
     let mut changed = ada.clone();
@@ -198,13 +198,13 @@ async fn key_ended(ctx: &mut Ctx) -> Judged {
     pass(ctx, &mut user, (last - ctx.now()) / DAY_MS + 1).await?;
     let id = user.control.send(&ada, "too late for that key").await?;
     user.control.shows(&id, "waiting for key").await?;
-    // Nobody is offered it.
+    // It is not offered to anyone.
     let mut to_ben = arrive(ctx, &ben, &Start::default()).await?;
     settle(&mut to_ben).await?;
     check(!to_ben.passed_over.iter().any(|frame| matches!(frame, Frame::Have(_))), || {
         "a message is offered although it could only be sealed to an expired key".to_owned()
     })?;
-    // With a new card it goes, to the new key.
+    // After a new card it is sent, sealed to the new key.
     let changed = with_new_key(ctx, &ada);
     let mut link = arrive(ctx, &changed, &Start::default()).await?;
     comes_to(&mut link, &changed, &changed.sealing_key(), &id).await.map(drop)
@@ -220,7 +220,7 @@ async fn life_bound(ctx: &mut Ctx) -> Judged {
     drop(arrive(ctx, &ada, &start).await?);
     user.control.send(&ada, "a short key").await?;
     let latest = (not_after + 14 * DAY_MS).div_ceil(HOUR_MS) * HOUR_MS;
-    // For the second carrier it is sealed again, by the clock of the first.
+    // For the second carrier it is resealed, using the first carrier's clock.
     for number in [1, 2] {
         let mut link = arrive(ctx, &Person::contact(number), &Start::default()).await?;
         let msg = offered_to(&mut link, public(&ada.contact_seed)).await?;
@@ -233,7 +233,7 @@ async fn life_bound(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Refuses an envelope by a clock that is 20 days ahead, and gives its id.
+/// Refuses an envelope as expired, reporting a clock 20 days ahead. Returns its id.
 async fn says_expired(ctx: &Ctx, link: &mut Link, msg: &v1::Msg) -> Result<[u8; 32], Verdict> {
     let id = envelope_id(&msg.envelope);
     let ack = v1::Ack {
@@ -265,13 +265,13 @@ async fn seed_kept(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
     let (_link, card) = meet(ctx, &ada, &Start::default()).await?;
-    // Written now, under way for as long as anything may be.
+    // Written now, and in transit for the maximum time allowed.
     let old = text(ctx, &ada, &card)?;
     let key = card.sealing_at(ctx.now()).map(|key| key.not_after);
     let last = key.ok_or_else(|| Verdict::Fail("no currently valid sealing key".to_owned()))?;
     let days = (last + 16 * DAY_MS - ctx.now()) / DAY_MS;
     pass(ctx, &mut user, days - 4).await?;
-    // Two days as a program sees them that runs all the time.
+    // Advance two days in small steps, as a continuously running program sees them.
     for _ in 0..2 * DAY_MS / (5 * MINUTE_MS) {
         user.control.advance(ctx, 5 * MINUTE_MS).await?;
     }
@@ -280,7 +280,8 @@ async fn seed_kept(ctx: &mut Ctx) -> Judged {
     stored(&mut link, &old.parcel, 0).await
 }
 
-/// A message of an origin whose recipient is away, offered to Ben.
+/// Requests what the target offers on this link, and returns its message for an offline recipient's
+/// mailbox.
 async fn offered_to(link: &mut Link, mailbox: [u8; 32]) -> Result<v1::Msg, Verdict> {
     let have = link.expect(|frame| match frame {
         Frame::Have(have) => Some(have.ids.clone()),
@@ -301,7 +302,7 @@ async fn spread_again(ctx: &mut Ctx) -> Judged {
     const CARRIERS: usize = 3;
     let (mut user, ada, _id) = writes(ctx).await?;
     let mailbox = public(&ada.contact_seed);
-    // It begins with ttl 2 or 3: with three who took it there is nothing left to give.
+    // The initial TTL is 2 or 3, so it is used up after three carriers.
     for number in 0..CARRIERS {
         let carrier = befriend(ctx, &mut user).await?;
         let mut link = arrive(ctx, &carrier, &Start::default()).await?;
@@ -335,7 +336,7 @@ async fn spread_again(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// Somebody whom the target's user has just met.
+/// Adds a new contact to the target.
 async fn befriend(ctx: &mut Ctx, user: &mut Operated) -> Result<Person, Verdict> {
     let person = Person::stranger(&mut ctx.fresh);
     let card = hex(&person.card_bytes(1, ctx.now()));
@@ -356,7 +357,7 @@ async fn expired_at_carriers(ctx: &mut Ctx) -> Judged {
     ids.sort_unstable();
     ids.dedup();
     check(ids.len() <= 2, || "the message is resealed more than once".to_owned())?;
-    // Whatever is offered within the hour is one of these two.
+    // Anything offered within the hour must be one of these two.
     user.control.advance(ctx, 20 * MINUTE_MS).await?;
     let mut link = arrive(ctx, &Person::contact(1), &Start::default()).await?;
     if let Ok(msg) = offered_to(&mut link, mailbox).await {
@@ -418,7 +419,7 @@ async fn aged(ctx: &mut Ctx) -> Judged {
     Err(Verdict::Fail("the link is up after more than 24 h".to_owned()))
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("origin.timed-tries", "GSP-19",

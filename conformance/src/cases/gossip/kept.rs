@@ -1,4 +1,5 @@
-//! Which links are kept, and what is read on them (`spec/gossip.md`, sections 1 and 2).
+//! Which duplicate links are kept, and which frames are processed on them (`spec/gossip.md`,
+//! sections 1 and 2).
 
 use std::path::Path;
 use std::time::Duration;
@@ -25,7 +26,7 @@ use crate::verdict::{Judged, Verdict, check};
 /// Longer than a losing link may live (section 2).
 const LOSING: Duration = Duration::from_millis(5_500);
 
-/// A link of a person's device, in this start of theirs.
+/// Opens a link with the device and instance given in `plan`.
 async fn of_start(ctx: &mut Ctx, plan: &Plan<'_>) -> Result<Box<Link>, Verdict> {
     match ctx.dial(plan).await? {
         Reached::Up(link) => Ok(link),
@@ -35,7 +36,7 @@ async fn of_start(ctx: &mut Ctx, plan: &Plan<'_>) -> Result<Box<Link>, Verdict> 
     }
 }
 
-/// This link ends as the losing one of two, and the other one goes on.
+/// Checks that `loser` is closed as a duplicate link and that `winner` stays up.
 async fn loses(loser: &mut Link, winner: &mut Link, why: &str) -> Judged {
     loser.deadline = LOSING;
     let ended = loser.to_end().await;
@@ -60,8 +61,8 @@ async fn newer_start(ctx: &mut Ctx) -> Judged {
     loses(&mut older, &mut newer, "another instance_id").await
 }
 
-/// Links that are 5 s old when the second ones come, on four devices: by their hashes alone
-/// about half of them would be kept.
+/// Opens second links when the first ones are 5 s old, on four devices. By hash alone, about half
+/// of the old links would be kept.
 async fn newer_after(ctx: &mut Ctx) -> Judged {
     const DEVICES: u8 = 4;
     let ada = Person::contact(0);
@@ -76,7 +77,7 @@ async fn newer_after(ctx: &mut Ctx) -> Judged {
     for plan in &plans {
         older.push(of_start(ctx, plan).await?);
     }
-    // The age of a link is what is waited for.
+    // Wait for the links to age.
     tokio::time::sleep(Duration::from_millis(5_200)).await;
     for (plan, older) in plans.iter().zip(&mut older) {
         older.ping().await.map_err(missed("no pong"))?;
@@ -86,7 +87,7 @@ async fn newer_after(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Pairs of links that the suite dialled, until one was kept of either order.
+/// Dials pairs of links until both the first and the second of a pair have been kept.
 async fn lower_hash(ctx: &mut Ctx) -> Judged {
     const ROUNDS: usize = 16;
     let ada = Person::contact(0);
@@ -109,8 +110,8 @@ async fn lower_hash(ctx: &mut Ctx) -> Judged {
     Err(Verdict::Inconclusive(format!("{ROUNDS} pairs of links had the same order")))
 }
 
-/// A link that each side dialled, three times, so that the hashes decide nothing; the suite's
-/// instance_id is the lower or the higher one.
+/// Simultaneous open: each side dials one link. Repeated three times, to rule out a decision by
+/// hash. `ours` makes the suite's instance_id the lower or the higher.
 async fn crossed(ctx: &mut Ctx, ours: u8) -> Judged {
     for _ in 0..3 {
         crossed_once(ctx, ours).await?;
@@ -132,7 +133,7 @@ async fn crossed_once(ctx: &mut Ctx, ours: u8) -> Judged {
     let answered = answer(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await;
     let mut theirs = match answered {
         Answered::Up(link) => link,
-        // It has us already, and says so before its own Auth.
+        // It is already linked with us, and says so before its own Auth.
         Answered::First(ended) | Answered::Second(ended, _) | Answered::Auth(ended) => {
             return Err(unserved(&format!("a link that the target dials: {ended}"), &ended));
         }
@@ -146,7 +147,7 @@ async fn crossed_once(ctx: &mut Ctx, ours: u8) -> Judged {
 }
 
 async fn blocked(ctx: &mut Ctx) -> Judged {
-    // A target that has taken the suite's cards in has blocked somebody, too.
+    // A target that has imported the suite's cards has also blocked one person.
     Session::open(ctx, Person::contact(0)).await?;
     let dan = Person::published(BLOCKED);
     let plan = ctx.plan(&dan);
@@ -175,7 +176,7 @@ fn copy_all(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Two targets with one identity: a start of each, made of one folder.
+/// Runs two targets with the same identity, from copies of one directory.
 async fn twins(ctx: &mut Ctx) -> Judged {
     let fails = |error: io::Error| Verdict::Fail(format!("cannot start a copy: {error}"));
     let mut two = ctx.own_target(&json!({})).await?;
@@ -201,7 +202,7 @@ async fn twins(ctx: &mut Ctx) -> Judged {
     ctx.still_serves().await
 }
 
-/// A letter while no file of the target's can be written.
+/// Sends a message while the target cannot write to any file.
 async fn disk_full(ctx: &mut Ctx) -> Judged {
     let lacking =
         |error| Verdict::NotTested(format!("cannot limit the target's file size: {error}"));
@@ -210,7 +211,7 @@ async fn disk_full(ctx: &mut Ctx) -> Judged {
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     let twin = text(ctx, &ada, &card)?;
     stored(&mut link, &twin.parcel, 0).await?;
-    // After that nothing is left to be written.
+    // After this, the target has no pending writes.
     confirmed(&mut link, &ada, &twin).await?;
     settle(&mut link).await?;
     let letter = text(ctx, &ada, &card)?;
@@ -227,13 +228,13 @@ async fn disk_full(ctx: &mut Ctx) -> Judged {
         "a message that could not be written is acknowledged".to_owned()
     })?;
     check(ended == Ended::Closed, || format!("the link on which the Ack was due: {ended}"))?;
-    // It may have ended with it, or wait for a person; what was durable is there.
+    // It may have exited or be waiting for its user; committed data must be intact.
     target.restart().await.map_err(|e| Verdict::Fail(format!("cannot start the target: {e}")))?;
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     stored(&mut link, &letter.parcel, 0).await
 }
 
-/// A fault that the target says `Bye` for, and a letter in the same record.
+/// Sends a protocol violation that causes a `Bye`, followed by a message in the same record.
 async fn fault_and_letter(ctx: &mut Ctx) -> Result<(Session, Vec<u8>), Verdict> {
     let mut session = Session::open(ctx, Person::contact(1)).await?;
     let letter = session.letter(ctx.now(), &mut ctx.fresh)?;
@@ -268,13 +269,13 @@ async fn after_their_bye(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// A letter on the losing link, behind the end of which it lies in the target's buffers.
+/// Sends a message on the losing link, which reaches the target's buffers after the link has ended.
 async fn on_the_losing_link(ctx: &mut Ctx) -> Judged {
     let ben = Person::contact(1);
     let session = Session::open(ctx, ben.clone()).await?;
     let mut losing = ctx.link(&ben).await?;
     begin(ctx, &mut losing, &ben, &Start::default()).await;
-    // What earlier cases were owed keeps a losing link for 5 s.
+    // Envelopes left over from earlier cases would keep a losing link up for 5 s.
     drain(&mut losing).await?;
     settle(&mut losing).await?;
     let mut newer = ctx.link(&ben).await?;
@@ -286,7 +287,7 @@ async fn on_the_losing_link(ctx: &mut Ctx) -> Judged {
         .expect(|frame| matches!(frame, Frame::Bye(_)).then_some(()))
         .await
         .map_err(missed("the losing link ends without a Bye"))?;
-    // The target has said Bye: whatever it still reads counts for nothing.
+    // The target has sent Bye, so it must ignore anything it still reads.
     let msg = v1::Msg { ttl: 0, stamp: Vec::new(), envelope: envelope.clone() };
     losing.send(&Frame::Msg(msg)).await;
     let ended = losing.to_end().await;
@@ -299,7 +300,7 @@ async fn on_the_losing_link(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("gossip.own-identity", "GSP-03",

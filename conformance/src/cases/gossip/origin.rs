@@ -1,5 +1,5 @@
-//! What the target makes by itself, its receipts, on their way (`spec/gossip.md`, sections 3
-//! to 6; CAR-15).
+//! Routing of the messages that the target generates itself, its receipts (`spec/gossip.md`,
+//! sections 3 to 6; CAR-15).
 
 use std::time::{Duration, Instant};
 
@@ -36,8 +36,8 @@ async fn card_once(ctx: &mut Ctx) -> Judged {
     check(count == 0, || format!("the same card arrived {} times on one link", count + 1))
 }
 
-/// Wants everything that is offered until an envelope for `mailbox` comes that is not known
-/// yet, and stores it; the others are refused.
+/// Requests everything offered until a new envelope for `mailbox` arrives. Stores that one and
+/// refuses the others.
 async fn next_spread(
     link: &mut Link,
     mailbox: &[u8; 32],
@@ -80,12 +80,12 @@ async fn next_spread(
     }
 }
 
-/// Receipts for Ada, who takes none on her link; Ben is offered them.
+/// Ada accepts no receipts on her link, so they are offered to Ben.
 async fn first_ttl(ctx: &mut Ctx) -> Judged {
     const TEXTS: usize = 24;
     let ada = Person::contact(0);
     let mailbox = public(&ada.contact_seed);
-    // What earlier cases left for Ada is taken first.
+    // First drain what earlier cases left for Ada.
     let mut link = arrive(ctx, &ada, &Start::default()).await?;
     drain(&mut link).await?;
     drop(link);
@@ -105,11 +105,11 @@ async fn first_ttl(ctx: &mut Ctx) -> Judged {
         format!("the receipt starts with ttl {ttls:?}")
     })?;
     let twos = ttls.iter().filter(|ttl| **ttl == 2).count();
-    // Fewer than 3 of 24, or more than 21, is one run in 27,000.
+    // Fewer than 3 or more than 21 of 24 happens by chance in one run of 27,000.
     check((3..=TEXTS - 3).contains(&twos), || format!("ttl 2 in {twos} of {TEXTS} envelopes"))
 }
 
-/// Ada pulls and proves nothing: her receipt has to wait.
+/// Ada pulls without proving a mailbox, so her receipt must be held back.
 async fn receipt_needs_proof(ctx: &mut Ctx) -> Judged {
     let (ada, ben) = (Person::contact(0), Person::contact(1));
     let (mut to_ben, bens) = meet(ctx, &ben, &Start::default()).await?;
@@ -128,7 +128,7 @@ async fn receipt_needs_proof(ctx: &mut Ctx) -> Judged {
     confirmed(&mut link, &ada, &first).await.map(drop)
 }
 
-/// A contact whose clock is days away, and whose key is good by that clock alone.
+/// A contact's clock is days off, and her key is valid only by that clock.
 async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judged {
     let ada = Person::contact(0);
     let now = ctx.now();
@@ -144,7 +144,7 @@ async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judg
     let receipt = confirmed(&mut link, &ada, &text).await?;
     let expires_at = receipt.envelope.expires_at;
     drop(link);
-    // Her clock and her card are right again.
+    // Restore her clock and her card.
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     let text = crate::stage::text(ctx, &ada, &card)?;
     stored(&mut link, &text.parcel, 0).await?;
@@ -156,13 +156,13 @@ async fn their_clock(ctx: &mut Ctx, ahead: i64, before: i64, after: i64) -> Judg
     })
 }
 
-/// A stranger repeats an envelope that was dealt with; what is new is still opened.
+/// A stranger replays an envelope that was already processed; new ones must still be opened.
 async fn not_opened_again(ctx: &mut Ctx) -> Judged {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut link = ctx.link(&eve).await?;
     begin(ctx, &mut link, &eve, &Start::default()).await;
     let card = expect_card(&mut link, 0).await.map_err(came("no intro card"))?;
-    // Somebody whom the target has accepted wrote it, so it is stored.
+    // Its author is an accepted contact, so it is stored.
     let ada = Person::contact(0);
     let first = text_changed(ctx, &ada, &card, |_| {})?;
     stored(&mut link, &first.parcel, 0).await?;
@@ -186,7 +186,7 @@ async fn not_opened_again(ctx: &mut Ctx) -> Judged {
     confirmed(&mut to_ada, &ada, &first).await.map(drop)
 }
 
-/// Ada, who is linked and takes envelopes, does not answer her receipt.
+/// Ada is linked and accepts envelopes, but does not acknowledge her receipt.
 async fn direct_first(ctx: &mut Ctx) -> Judged {
     let ada = Person::contact(0);
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
@@ -197,14 +197,14 @@ async fn direct_first(ctx: &mut Ctx) -> Judged {
     let key = ada.sealing_key();
     let receipt = receipt_with(&mut link, &ada, &key, &text.message_id).await?.parcel();
     let came_at = Instant::now();
-    // A marker goes round meanwhile, by the same bundles.
+    // Meanwhile a marker is gossiped, in the same offer batches.
     let marker = for_nobody(ctx);
     stored(&mut link, &marker, 2).await?;
     offered(&mut ben, &marker).await?;
     check(offers_of(&ben, &receipt) == 0, || {
         "the envelope is offered to others while its recipient is linked".to_owned()
     })?;
-    // Whether it goes round later is the target's choice; if it does, not within 2 s.
+    // The target may gossip it later, but not within 2 s.
     ben.deadline = Duration::from_millis(2_600);
     let late = offered(&mut ben, &receipt).await;
     let after = came_at.elapsed();
@@ -224,11 +224,11 @@ async fn seen_by_stranger(ctx: &mut Ctx) -> Judged {
     let eve = Person::stranger(&mut ctx.fresh);
     let mut to_eve = ctx.link(&eve).await?;
     begin(ctx, &mut to_eve, &eve, &Start::default()).await;
-    // A stranger is told nothing of what was dealt with.
+    // A stranger must not learn which envelopes were processed.
     refused(&mut to_eve, &text.parcel, RefusalReason::NotForMe).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("gossip.card-once", "GSP-40",

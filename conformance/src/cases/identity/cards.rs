@@ -1,5 +1,5 @@
-//! Which card of somebody a target goes by (`spec/identity.md`, section 6.3): it says so in its
-//! next `Hello`, and in the key to which it seals.
+//! Which of a contact's cards the target uses (`spec/identity.md`, section 6.3), as seen in its
+//! next `Hello` and in the key it seals to.
 
 use serde_json::json;
 
@@ -20,7 +20,7 @@ use crate::written::{send, taken};
 
 const DAY_MS: u64 = 24 * HOUR_MS;
 
-/// A link on which somebody shows this card, and the target has read it.
+/// Presents a card on a new link and waits until the target has processed it.
 async fn shows(ctx: &mut Ctx, person: &Person, card: Vec<u8>) -> Judged {
     let start = Start { card: Some(card), ..Start::quiet() };
     settle(&mut *arrive(ctx, person, &start).await?).await
@@ -39,7 +39,7 @@ async fn older(ctx: &mut Ctx) -> Judged {
     holds(ctx, &ada, now, "a card that is shown").await?;
     shows(ctx, &ada, ada.card_bytes(1, now - HOUR_MS)).await?;
     holds(ctx, &ada, now, "an older one after it").await?;
-    // The same sequence, and other words.
+    // The same sequence number with different content.
     let mut other = ada.card(1, now);
     other.name = b"Another".to_vec();
     shows(ctx, &ada, other.signed(&ada.identity_seed)).await?;
@@ -47,7 +47,7 @@ async fn older(ctx: &mut Ctx) -> Judged {
     holds(ctx, &ada, now + 1, "a newer one").await
 }
 
-/// Cards that their owner means, whatever their clock says.
+/// Cards dated in the future are accepted when they come from their owner.
 async fn ahead(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let ada = Person::contact(0);
@@ -61,7 +61,7 @@ async fn ahead(ctx: &mut Ctx) -> Judged {
     holds(ctx, &ada, far + DAY_MS, "one four days ahead, shown by its owner").await
 }
 
-/// The card for strangers and that for contacts, and what each names.
+/// Compares the keys in the intro card and the contact card.
 async fn keys_apart(ctx: &mut Ctx) -> Judged {
     let (_, for_contacts) = meet(ctx, &Person::contact(0), &Start::default()).await?;
     let eve = Person::stranger(&mut ctx.fresh);
@@ -84,7 +84,7 @@ async fn intro(ctx: &mut Ctx) -> Judged {
     other.sealing_seed = ctx.fresh.array();
     shows(ctx, &ada, other.card_bytes(0, now + HOUR_MS)).await?;
     holds(ctx, &ada, now, "an intro card that is newer").await?;
-    // What is sealed to her goes by the contact card.
+    // Messages to her are sealed according to the contact card.
     let start = Start { card: Some(ada.card_bytes(1, now)), ..Start::default() };
     let (mut link, card) = meet(ctx, &ada, &start).await?;
     let text = text(ctx, &ada, &card)?;
@@ -92,7 +92,7 @@ async fn intro(ctx: &mut Ctx) -> Judged {
     receipt_with(&mut link, &ada, &ada.sealing_key(), &text.message_id).await.map(drop)
 }
 
-/// Ada's card has a key that was good, two that are, and one that will be.
+/// Ada's card has one expired key, two valid ones and one future key.
 async fn newest_key(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let ada = Person::contact(0);
@@ -117,7 +117,7 @@ async fn newest_key(ctx: &mut Ctx) -> Judged {
     settle(&mut link).await
 }
 
-/// Ada's only key is none: a message waits, and goes with a good one.
+/// Ada's only key is invalid. A message waits, and is sent once she has a valid key.
 async fn no_key(ctx: &mut Ctx, spoil: fn(&mut [u8])) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let ada = Person::contact(0);
@@ -136,7 +136,7 @@ async fn no_key(ctx: &mut Ctx, spoil: fn(&mut [u8])) -> Judged {
     taken(&mut link, &ada, &id).await.map(drop)
 }
 
-/// Each change gives a larger sequence, also when the clock goes back.
+/// Each change increases the sequence number, even if the clock goes back.
 async fn own_seq(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let mut seq = user.control.card().await?.seq;
@@ -157,7 +157,7 @@ async fn own_seq(ctx: &mut Ctx) -> Judged {
     check(shown.seq >= seq, || "the target presents an older card than it has".to_owned())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("cards.older", "IDN-45",

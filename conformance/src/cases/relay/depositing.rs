@@ -1,4 +1,4 @@
-//! `Sync` (`spec/relay.md`, section 3): quotas, answers and receipts.
+//! `Sync` (`spec/relay.md`, section 3): quotas, responses and receipts.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,12 +16,12 @@ use crate::stack::envelope::{Envelope, HOUR_MS, envelope_id};
 use crate::stack::v1::{self, DepositRefusal};
 use crate::verdict::Verdict;
 
-/// What an envelope costs beside its bytes (section 3.1).
+/// Per-envelope quota overhead, in bytes (section 3.1).
 const OVERHEAD: usize = 256;
-/// An own target's quota for one mailbox.
+/// Mailbox quota for a case's own target.
 const QUOTA: usize = 1 << 20;
 
-/// An envelope of the largest class that is sealed to nobody.
+/// Returns an envelope of the largest class, with random content.
 fn large(ctx: &mut Ctx, owner: &Owner) -> Envelope {
     let (mut envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     envelope.sealed = ctx.fresh.array::<1392>().to_vec();
@@ -29,7 +29,7 @@ fn large(ctx: &mut Ctx, owner: &Owner) -> Envelope {
     envelope
 }
 
-/// The whole answer to one envelope.
+/// Returns the full response to one deposit.
 async fn answer(
     client: &mut Client,
     request: v1::SyncRequest,
@@ -43,7 +43,7 @@ async fn answer(
     answer.map_err(saw("an answer"))?.ok_or_else(none)
 }
 
-/// Deposits large envelopes until one is refused; their bytes, and the refusal.
+/// Deposits large envelopes until one is refused. Returns the bytes stored and the refusal reason.
 pub(super) async fn fill(
     ctx: &mut Ctx,
     client: &mut Client,
@@ -67,7 +67,7 @@ pub(super) async fn fill(
     Err(Verdict::Fail(format!("{held} bytes are held and none was refused")))
 }
 
-/// Both parts of a small quota are filled, and are apart.
+/// Fills both parts of a small quota, and checks that they are independent.
 async fn quota(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({ "mailbox_bytes": QUOTA })).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -82,12 +82,12 @@ async fn quota(ctx: &mut Ctx) -> Judged {
     check(plain_bytes > 0 && plain_bytes <= QUOTA / 8, || {
         format!("{plain_bytes} unstamped bytes are held of {}", QUOTA / 8)
     })?;
-    // Somebody else's mailbox has a quota of its own.
+    // Another owner's mailbox has its own quota.
     let (mut other, beside) = registered(ctx).await?;
     good_deposit(ctx, &mut other, &beside).await
 }
 
-/// A relay that is full as a whole says so of mailboxes that it knows and does not know.
+/// A relay that is full overall reports this for known and unknown mailboxes alike.
 async fn busy(ctx: &mut Ctx) -> Judged {
     let settings = json!({ "mailbox_bytes": 4 * QUOTA, "total_bytes": QUOTA });
     let _target = ctx.own_target(&settings).await?;
@@ -100,7 +100,7 @@ async fn busy(ctx: &mut Ctx) -> Judged {
     fate(&mut client, plain(&envelope), Fate::Refused(DepositRefusal::Busy as i32)).await
 }
 
-/// Stamps count by the deposit key that was registered last.
+/// Stamps are verified against the most recently registered deposit key.
 async fn stamps(ctx: &mut Ctx) -> Judged {
     let (mut client, mut owner) = registered(ctx).await?;
     let mut requests = Vec::new();
@@ -119,7 +119,7 @@ async fn stamps(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// Unknown mailboxes and full parts for strangers are answered alike.
+/// An unknown mailbox and a full quota for strangers get the same response.
 async fn ambiguous(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
@@ -145,7 +145,8 @@ async fn refusal_clock(ctx: &mut Ctx) -> Judged {
     let (mut client, _) = registered(ctx).await?;
     let nobody = Owner::new(&mut ctx.fresh);
     let (unknown, _) = nobody.envelope(ctx.now(), &mut ctx.fresh);
-    // The one who needs the clock most (RLC-17), and whom a relay can answer without its store.
+    // An expired envelope's sender needs the clock most (RLC-17), and a relay can answer it without
+    // its store.
     let mut expired = unknown.clone();
     expired.expires_at = ctx.now() / HOUR_MS * HOUR_MS - 26 * HOUR_MS;
     for envelope in [unknown, expired] {
@@ -158,7 +159,7 @@ async fn refusal_clock(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// 300 envelopes and junk between them on one stream.
+/// Sends 300 envelopes, with junk among them, on one stream.
 async fn all_answered(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (mut requests, mut ids) = (Vec::new(), BTreeSet::new());
@@ -188,7 +189,7 @@ async fn all_answered(ctx: &mut Ctx) -> Judged {
     check(said == ids, || format!("{} answers, and not to the {} ids", said.len(), ids.len()))
 }
 
-/// What was fetched and acknowledged, or purged, is a duplicate still.
+/// An envelope that was fetched and acknowledged, or purged, still counts as a duplicate.
 async fn remembered(ctx: &mut Ctx, purged: bool) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, key) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -208,7 +209,7 @@ async fn remembered(ctx: &mut Ctx, purged: bool) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// A stream that is cut in its middle: what had a receipt is there.
+/// Cancels a stream midway; everything with a receipt must be stored.
 async fn cancelled(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (send, receive) = tokio::sync::mpsc::channel(16);
@@ -220,13 +221,13 @@ async fn cancelled(ctx: &mut Ctx) -> Judged {
     let silent = |_| Verdict::Inconclusive("no answer while the stream is open".to_owned());
     let got = got.map_err(silent)?.map_err(saw("an answer"))?;
     check(got.is_some(), || "the stream ended".to_owned())?;
-    // A message that is begun and never ends, and a stream that is reset.
+    // Abandon the request stream, which resets it.
     std::mem::drop((send, answers));
     fate(&mut client, stamped(&owner, &first), Fate::Duplicate).await?;
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// Calls beyond the rate of one address.
+/// Exceeds the per-address rate limit for calls.
 async fn rate(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -237,7 +238,7 @@ async fn rate(ctx: &mut Ctx) -> Judged {
             Ok(_) => {}
             Err(status) => {
                 expect_code(Err::<(), _>(status), Code::ResourceExhausted)?;
-                // Leaving envelopes is bounded otherwise.
+                // Deposits are limited separately.
                 return good_deposit(ctx, &mut client, &owner).await;
             }
         }
@@ -245,7 +246,7 @@ async fn rate(ctx: &mut Ctx) -> Judged {
     Err(Verdict::Fail("400 calls at once were all answered".to_owned()))
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.full", "RLY-17",

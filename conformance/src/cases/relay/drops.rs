@@ -107,7 +107,7 @@ pub(super) async fn drop_none(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// 64 envelopes that share a purge hash.
+/// Purges 64 envelopes that share a purge hash.
 async fn purge_many(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (first, key) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -128,7 +128,7 @@ async fn purge_many(ctx: &mut Ctx) -> Judged {
     check(got.envelope == last.bytes(), || "a purged envelope arrived".to_owned())
 }
 
-/// A key that forgets something and one that does not.
+/// Compares the responses to a matching and a non-matching purge key.
 async fn purge_silent(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, key) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -143,7 +143,7 @@ async fn purge_silent(ctx: &mut Ctx) -> Judged {
     check(answers[0] == answers[1], || format!("{:?} and {:?}", answers[0], answers[1]))
 }
 
-/// A signature over another drop of the same mailbox, or by another mailbox.
+/// Sends a signature over another drop of the same mailbox, or by another mailbox.
 async fn drop_other(ctx: &mut Ctx, change: fn(&mut v1::PutCardRequest)) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mailbox = owner.mailbox();
@@ -156,7 +156,7 @@ async fn drop_other(ctx: &mut Ctx, change: fn(&mut v1::PutCardRequest)) -> Judge
     put_result(&mut client, &owner, 5, PutCardResult::Stored).await
 }
 
-/// All that are not in the table above this module.
+/// The cases that are not in the parent module's table.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-purge.many", "RLY-44",

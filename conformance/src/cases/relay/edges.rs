@@ -1,4 +1,4 @@
-//! Limits at and one beyond, checks in their order, and what gRPC itself refuses.
+//! Boundary values, the order of checks, and requests that gRPC itself rejects.
 
 use tokio::time::timeout;
 use tonic::Code;
@@ -15,10 +15,10 @@ use crate::stack::relay::{sign_drop, verify_drop};
 use crate::stack::v1::{self, DepositRefusal, PutCardResult};
 use crate::verdict::Verdict;
 
-/// The address of the suite that is not that of its honest clients.
+/// A loopback address of the suite that its honest clients do not use.
 const OTHER: u8 = 9;
 
-/// The largest envelope there is, with the longest stamp.
+/// Deposits the largest possible envelope with the longest stamp.
 async fn largest(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (mut envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -31,7 +31,7 @@ async fn largest(ctx: &mut Ctx) -> Judged {
     fate(&mut client, request, Fate::Stored).await
 }
 
-/// Expiries within a relay's bounds, by an hour at least.
+/// Deposits with expiries at least an hour inside the relay's bounds.
 async fn expiry_within(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let hour = ctx.now() / HOUR_MS * HOUR_MS;
@@ -43,7 +43,7 @@ async fn expiry_within(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// An envelope with two faults gets the reason that is checked first.
+/// An envelope with two defects is refused for the one that is checked first.
 async fn first_fault(
     ctx: &mut Ctx,
     change: fn(&mut Envelope, u64) -> Vec<u8>,
@@ -58,7 +58,7 @@ async fn first_fault(
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// Four depositors with the same envelope: one is first.
+/// Four clients deposit the same envelope concurrently; exactly one is first.
 async fn same_at_once(ctx: &mut Ctx) -> Judged {
     let (client, owner) = registered(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -80,7 +80,7 @@ async fn same_at_once(ctx: &mut Ctx) -> Judged {
     check(stored == 1, || format!("{stored} of four copies are STORED"))
 }
 
-/// A message that ends in its middle, and then the call.
+/// Ends a call in the middle of a message.
 async fn half_message(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -88,7 +88,7 @@ async fn half_message(ctx: &mut Ctx) -> Judged {
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
 }
 
-/// Deposits all of an envelope's request but its last byte, and closes the connection.
+/// Sends all but the last byte of a deposit request, then closes the connection.
 pub(super) async fn half_deposit(ctx: &mut Ctx, owner: &Owner, envelope: &Envelope) -> Judged {
     let lost = |error| Verdict::Inconclusive(format!("a connection: {error}"));
     let attacker = Attacker::new(OTHER, 0, ctx.target);
@@ -102,7 +102,7 @@ pub(super) async fn half_deposit(ctx: &mut Ctx, owner: &Owner, envelope: &Envelo
     connection.write_deaf(&headers).await.map_err(lost)?;
     connection.write_deaf(&frame(kind::DATA, 0, stream, &message)).await.map_err(lost)?;
     connection.write_deaf(&frame(kind::PING, 0, 0, &[7; 8])).await.map_err(lost)?;
-    // Its answer says that what stood before it was read.
+    // The PING's reply shows that the earlier frames were read.
     loop {
         let next = timeout(ctx.deadline, connection.read_frame()).await;
         let silent = |_| Verdict::Inconclusive("no answer to a PING".to_owned());
@@ -112,7 +112,7 @@ pub(super) async fn half_deposit(ctx: &mut Ctx, owner: &Owner, envelope: &Envelo
     }
 }
 
-/// A call whose message is longer than any.
+/// Makes a call whose message exceeds the size limit.
 async fn oversize(ctx: &mut Ctx, purge: bool) -> Judged {
     let mut client = Client::connect(ctx).await?;
     pace(&client).await;
@@ -127,7 +127,7 @@ async fn oversize(ctx: &mut Ctx, purge: bool) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-/// An envelope in a message that is longer than any: in a stream a wrong length.
+/// Sends an oversized message in a stream, where it counts as a wrong length.
 async fn oversize_in_stream(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
@@ -139,7 +139,7 @@ async fn oversize_in_stream(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// Blobs of the least and the most bytes, then a newer one, then another of the same seq.
+/// Puts blobs of minimum and maximum size, then a newer one, then another with the same seq.
 async fn blob_lengths(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     for (seq, length) in [(1, 1), (2, 8_192)] {
@@ -151,7 +151,7 @@ async fn blob_lengths(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// A newer drop takes the place of the older one; another of its sequence does not.
+/// A newer drop replaces an older one; another with the same sequence number does not.
 async fn newer(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     put_result(&mut client, &owner, 5, PutCardResult::Stored).await?;
@@ -174,12 +174,12 @@ async fn newer(ctx: &mut Ctx) -> Judged {
     check(verified.is_ok(), || "the drop that is read does not verify".to_owned())
 }
 
-/// A drop with two faults gets the answer that is checked first.
+/// A drop with two defects is refused for the one that is checked first.
 async fn drop_order(ctx: &mut Ctx, blob: usize, code: Code) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let nobody = Owner::new(&mut ctx.fresh);
     let (mailbox, blob) = (nobody.mailbox(), vec![7; blob]);
-    // A signature over another sequence, of a mailbox that is not registered.
+    // A signature over another sequence number, for an unregistered mailbox.
     let signature = sign_drop(&nobody.seed, &mailbox, 6, &[7; 2048]).to_vec();
     pace(&client).await;
     let request = v1::PutCardRequest { mailbox: mailbox.to_vec(), seq: 5, blob, signature };
@@ -187,7 +187,7 @@ async fn drop_order(ctx: &mut Ctx, blob: usize, code: Code) -> Judged {
     put_result(&mut client, &nobody, 5, PutCardResult::Unregistered).await
 }
 
-/// Stamps that are not those of the registered deposit key.
+/// Deposits with stamps that do not match the registered deposit key.
 async fn other_stamps(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
@@ -196,7 +196,7 @@ async fn other_stamps(ctx: &mut Ctx) -> Judged {
     }
     client.deposit(requests).await.1.map_err(saw("64 unstamped envelopes"))?;
     let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
-    // By somebody else's deposit key; 15 bytes; 17 bytes of which 16 are right.
+    // Another owner's deposit key; 15 bytes; 17 bytes of which the first 16 are right.
     let other = Owner::new(&mut ctx.fresh);
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     let good = stamped(&owner, &envelope);
@@ -211,7 +211,7 @@ async fn other_stamps(ctx: &mut Ctx) -> Judged {
 
 use DepositRefusal::{Expiry, Malformed};
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.largest", "RLY-10",

@@ -14,7 +14,7 @@ use crate::stack::v1::pull_response::Step;
 use crate::stack::v1::{self, PullEndReason};
 use crate::verdict::Verdict;
 
-/// Two streams are challenged differently, and with the same epoch.
+/// Two streams get different challenges and the same epoch.
 async fn challenges(ctx: &mut Ctx) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let mut seen: Vec<v1::PullChallenge> = Vec::new();
@@ -36,7 +36,7 @@ async fn challenges(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// A stream without a proof.
+/// Opens a stream and sends no proof.
 async fn no_proof(ctx: &mut Ctx) -> Judged {
     ctx.deadline = Duration::from_secs(40);
     let mut client = Client::connect(ctx).await?;
@@ -50,7 +50,7 @@ async fn no_proof(ctx: &mut Ctx) -> Judged {
     registered(ctx).await.map(drop)
 }
 
-/// A relay that takes two mailboxes and no more.
+/// Tests a relay that is limited to two mailboxes.
 async fn mailboxes(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({ "mailboxes": 2 })).await?;
     let (mut client, first) = registered(ctx).await?;
@@ -63,7 +63,7 @@ async fn mailboxes(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &first).await
 }
 
-/// More new mailboxes from one address within an hour than it may have.
+/// Exceeds the hourly limit of new mailboxes per address.
 async fn new_mailboxes(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, first) = registered(ctx).await?;
@@ -81,7 +81,7 @@ async fn new_mailboxes(ctx: &mut Ctx) -> Judged {
     Err(Verdict::Fail("128 new mailboxes from one address were registered".to_owned()))
 }
 
-/// Several depositors at once while the owner listens.
+/// Several clients deposit concurrently while the owner is pulling.
 async fn concurrent(ctx: &mut Ctx) -> Judged {
     const STREAMS: usize = 4;
     const EACH: usize = 16;
@@ -98,7 +98,7 @@ async fn concurrent(ctx: &mut Ctx) -> Judged {
             requests.push(stamped(&owner, &envelope));
         }
         let mut client = client.clone();
-        // One after the other, so that there are many commits while the owner listens.
+        // Deposit sequentially, to cause many commits while the owner is pulling.
         depositing.spawn(async move {
             for request in requests {
                 client.deposit(vec![request]).await.1?;
@@ -119,7 +119,7 @@ async fn concurrent(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// No sequence comes twice, though the mailbox was empty in between.
+/// Sequence numbers are never reused, even after the mailbox was empty.
 async fn sequences(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mut last = 0;
@@ -136,7 +136,7 @@ async fn sequences(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// 260 envelopes, of which 256 may be on their way.
+/// Queues 260 envelopes, of which 256 may be in flight.
 async fn window(ctx: &mut Ctx) -> Judged {
     const ALL: usize = 260;
     const WINDOW: usize = 256;
@@ -152,8 +152,8 @@ async fn window(ctx: &mut Ctx) -> Judged {
     for _ in 0..WINDOW {
         last = pulling.envelope().await.map_err(saw("an envelope of the window"))?.seq;
     }
-    // A deposit wakes the stream, and a call is answered after it: whoever sends
-    // beyond the window does so now.
+    // A deposit wakes the stream, and a call is answered after that. A relay that exceeds the
+    // window would do so now.
     good_deposit(ctx, &mut client, &owner).await?;
     let authority = client.authority.clone();
     client.info(&[7; 32], &authority).await.map_err(saw("GetInfo"))?;
@@ -166,7 +166,7 @@ async fn window(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Somebody new and somebody whose mailbox was emptied see the same.
+/// A new mailbox and an emptied one are indistinguishable.
 async fn empty(ctx: &mut Ctx) -> Judged {
     let (mut client, emptied, _) = three(ctx).await?;
     let pulling = client.pull(&emptied, ProofFault::None, &mut ctx.fresh).await;
@@ -182,7 +182,7 @@ async fn empty(ctx: &mut Ctx) -> Judged {
         let pulling = client.pull(who, ProofFault::None, &mut ctx.fresh).await;
         let mut pulling = pulling.map_err(saw("a valid proof"))?;
         until.push(pulling.registered_until);
-        // Nothing stands before the first live one.
+        // Nothing may precede the first live envelope.
         let (live, _) = who.envelope(ctx.now(), &mut ctx.fresh);
         fate(&mut client, stamped(who, &live), Fate::Stored).await?;
         let got = pulling.envelope().await.map_err(saw("a live envelope"))?;
@@ -193,11 +193,11 @@ async fn empty(ctx: &mut Ctx) -> Judged {
     check(until[0].abs_diff(until[1]) < HOUR_MS, || format!("registered until {until:?}"))
 }
 
-/// A client that takes nothing of what is due to it.
+/// A client that reads none of its queued envelopes.
 async fn takes_nothing(ctx: &mut Ctx) -> Judged {
     const COUNT: usize = 64;
     let (mut client, owner) = registered(ctx).await?;
-    // 4 MiB, which is all that may be unacknowledged, and more than windows take.
+    // 4 MiB: the limit for unacknowledged data, and more than the flow-control windows hold.
     for _ in 0..COUNT {
         let (mut envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
         envelope.sealed.resize(1_136 + 65_536, 7);
@@ -219,7 +219,7 @@ async fn takes_nothing(ctx: &mut Ctx) -> Judged {
     Err(Verdict::Fail("a stream that was not read for 65 s is still open".to_owned()))
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-pull.challenges", "RLY-27",

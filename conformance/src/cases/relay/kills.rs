@@ -1,4 +1,4 @@
-//! SIGKILL around every call of a relay (`spec/relay.md`): what was said counts.
+//! SIGKILL around every relay call (`spec/relay.md`): everything acknowledged must be durable.
 
 use serde_json::json;
 
@@ -22,7 +22,7 @@ pub(super) async fn pull(ctx: &mut Ctx, owner: &Owner) -> Result<Pulling, Verdic
     pulling.map_err(saw("a valid proof"))
 }
 
-/// What comes first for the owner is a new envelope, with a sequence above `last`.
+/// Checks that the owner's first envelope is a new one, with a sequence number above `last`.
 pub(super) async fn nothing_but_new(ctx: &mut Ctx, owner: &Owner, last: u64) -> Judged {
     let mut pulling = pull(ctx, owner).await?;
     let mut client = Client::connect(ctx).await?;
@@ -33,7 +33,7 @@ pub(super) async fn nothing_but_new(ctx: &mut Ctx, owner: &Owner, last: u64) -> 
     check(got.seq > last, || format!("sequence {} after {last}", got.seq))
 }
 
-/// Three times: deposits whose answers are not waited for, SIGKILL, the same again.
+/// Three times: deposits without awaiting the responses, sends SIGKILL, and repeats the deposits.
 async fn unanswered(ctx: &mut Ctx) -> Judged {
     const COUNT: usize = 32;
     let mut target = ctx.own_target(&json!({})).await?;
@@ -72,13 +72,14 @@ async fn unanswered(ctx: &mut Ctx) -> Judged {
 async fn after_opened(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let owner = Owner::new(&mut ctx.fresh);
-    // The stream stays open: its end would come after everything is durable.
+    // Keep the stream open, because closing it would force everything to be durable.
     let _opened = pull(ctx, &owner).await?;
     restart(&mut target).await?;
     let mut client = Client::connect(ctx).await?;
     let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
-    // The deposit key was registered with it: 64 places of strangers do not matter.
+    // The deposit key was registered too, so filling the 64 slots for strangers has no effect on
+    // stamped deposits.
     for _ in 0..64 {
         let (envelope, _) = owner.envelope(ctx.now(), &mut ctx.fresh);
         fate(&mut client, plain(&envelope), Fate::Stored).await?;
@@ -153,7 +154,7 @@ async fn same_relay(ctx: &mut Ctx) -> Judged {
     check(epoch == after, || "another epoch after a restart with the same data".to_owned())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.kill-unanswered", "RLY-22",

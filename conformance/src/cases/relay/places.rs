@@ -1,4 +1,4 @@
-//! Connections and calls at a time (`spec/relay.md`, section 9).
+//! Limits on concurrent connections and calls (`spec/relay.md`, section 9).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,14 +15,14 @@ use crate::ctx::Ctx;
 use crate::relay_client::Client;
 use crate::verdict::Verdict;
 
-/// The address of the suite that is not that of its honest clients.
+/// A loopback address of the suite that its honest clients do not use.
 const OTHER: u8 = 9;
 
 fn lost(error: std::io::Error) -> Verdict {
     Verdict::Inconclusive(format!("a connection: {error}"))
 }
 
-/// A third connection of an address that may have two.
+/// Opens a third connection from an address that is limited to two.
 async fn connections(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({ "connections_per_source": 2 })).await?;
     let mut held = Vec::new();
@@ -46,7 +46,7 @@ async fn connections(ctx: &mut Ctx) -> Judged {
         Ok(Ok(_)) => return Err(Verdict::Fail("a third connection is served".to_owned())),
         Ok(Err(_)) => {}
     }
-    // Others are served, and an end makes room.
+    // Other addresses are served, and closing a connection frees its slot.
     registered(ctx).await?;
     std::mem::drop(held);
     let until = Instant::now() + ctx.deadline;
@@ -62,7 +62,7 @@ async fn connections(ctx: &mut Ctx) -> Judged {
     }
 }
 
-/// Connections that say nothing, or half of what comes first.
+/// Opens connections that send nothing, or half of the preface.
 async fn silent(ctx: &mut Ctx) -> Judged {
     const PATIENCE: Duration = Duration::from_secs(15);
     registered(ctx).await?;
@@ -82,7 +82,7 @@ async fn silent(ctx: &mut Ctx) -> Judged {
     registered(ctx).await.map(drop)
 }
 
-/// Twenty calls on one connection.
+/// Opens twenty calls on one connection.
 async fn calls(ctx: &mut Ctx) -> Judged {
     const PLACES: usize = 16;
     const MORE: usize = 4;
@@ -100,7 +100,7 @@ async fn calls(ctx: &mut Ctx) -> Judged {
         let text = format!("{} calls are open, {} refused", opened.len(), reset.len());
         let (kind, stream) = match next {
             Err(_) => return Err(Verdict::Inconclusive(text)),
-            // To end the whole connection is a refusal too (RFC 9113, section 5.1.2).
+            // Closing the whole connection is also a valid refusal (RFC 9113, section 5.1.2).
             Ok(Err(_)) if opened.len() <= PLACES => break,
             Ok(read) => read.map_err(lost)?,
         };
@@ -116,27 +116,27 @@ async fn calls(ctx: &mut Ctx) -> Judged {
     registered(ctx).await.map(drop)
 }
 
-/// An authority that is none.
+/// Sends a malformed authority.
 async fn authority(ctx: &mut Ctx, bytes: &[u8]) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let got = client.info(&[7; 32], bytes).await;
     let code = got.as_ref().err().map(tonic::Status::code);
     if code == Some(tonic::Code::FailedPrecondition) {
-        // It is not the relay's own either (RLY-06).
+        // Also valid, since it is not the relay's own authority (RLY-06).
         return Client::connect(ctx).await.map(drop);
     }
     expect_code(got, tonic::Code::InvalidArgument)?;
     Client::connect(ctx).await.map(drop)
 }
 
-/// The relay's own authority, and a byte behind it.
+/// Sends the relay's own authority with a trailing byte.
 async fn longer_authority(ctx: &mut Ctx) -> Judged {
     let mut bytes = Client::connect(ctx).await?.authority;
     bytes.push(0);
     authority(ctx, &bytes).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-limits.connections", "RLY-58",

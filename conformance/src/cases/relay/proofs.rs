@@ -1,4 +1,4 @@
-//! What a proof binds, and what a stream takes after it (`spec/relay.md`, section 4).
+//! What a proof binds, and what a stream accepts after it (`spec/relay.md`, section 4).
 
 use tonic::Code;
 
@@ -12,12 +12,12 @@ use crate::stack::v1::pull_response::Step as Answer;
 use crate::stack::v1::{self, DepositRefusal, PullEndReason};
 use crate::verdict::Verdict;
 
-/// When a proof was signed.
+/// The point at which a modified proof is signed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Signed {
-    /// Before it was changed: the signature is over something else.
+    /// Before the change, so the signature is invalid.
     Before,
-    /// After it was changed: the signature is good.
+    /// After the change, so the signature is valid.
     After,
 }
 
@@ -46,7 +46,7 @@ async fn offered(
         .await
 }
 
-/// A field of a proof is changed.
+/// Changes one field of a proof and expects a refusal.
 async fn refused(
     ctx: &mut Ctx,
     signed: Signed,
@@ -58,7 +58,7 @@ async fn refused(
     Client::connect(ctx).await.map(drop)
 }
 
-/// A consumer that is not zero, with a good signature.
+/// Sends a validly signed proof with a non-zero consumer.
 async fn consumer(ctx: &mut Ctx) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
@@ -67,7 +67,7 @@ async fn consumer(ctx: &mut Ctx) -> Judged {
     opened.map(drop).map_err(saw("a proof with a consumer"))
 }
 
-/// A proof that another stream has seen.
+/// Replays a proof from another stream.
 async fn replayed(ctx: &mut Ctx) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let owner = Owner::new(&mut ctx.fresh);
@@ -84,7 +84,7 @@ async fn replayed(ctx: &mut Ctx) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-/// A second proof on a stream that is open.
+/// Sends a second proof on an open stream.
 async fn second_proof(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let rng = &mut ctx.fresh;
@@ -99,7 +99,7 @@ async fn second_proof(ctx: &mut Ctx) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-/// A proof without a deposit key leaves the one that is registered.
+/// A proof without a deposit key keeps the registered one.
 async fn key_kept(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let mut requests = Vec::new();
@@ -116,7 +116,7 @@ async fn key_kept(ctx: &mut Ctx) -> Judged {
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
 }
 
-/// An attempt that fails ends no stream of the owner.
+/// A failed proof does not end the owner's existing stream.
 async fn not_superseded(ctx: &mut Ctx) -> Judged {
     let (mut client, owner) = registered(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
@@ -129,7 +129,7 @@ async fn not_superseded(ctx: &mut Ctx) -> Judged {
     check(got.envelope == envelope.bytes(), || "another envelope".to_owned())
 }
 
-/// Two owners listen at once.
+/// Two owners pull concurrently.
 async fn two_owners(ctx: &mut Ctx) -> Judged {
     let mut client = Client::connect(ctx).await?;
     let owners = [Owner::new(&mut ctx.fresh), Owner::new(&mut ctx.fresh)];
@@ -157,7 +157,7 @@ async fn two_owners(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// 70 envelopes of the largest class, of which 62 fit into 4 MiB.
+/// Queues 70 envelopes of the largest class, of which 62 fit into 4 MiB.
 async fn window_bytes(ctx: &mut Ctx) -> Judged {
     const ALL: usize = 70;
     const WINDOW_BYTES: usize = 4 << 20;
@@ -174,8 +174,8 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
     let mut pulling = pulling.map_err(saw("a valid proof"))?;
     let fits = WINDOW_BYTES / length;
     let (mut came, mut last) = (0, 0);
-    // What more there is comes at once: the first that is missing shows the window. A relay
-    // may stop earlier by one envelope of the largest size.
+    // Envelopes arrive back to back, so the first timeout reveals the window. A relay may stop
+    // early by one maximum-size envelope.
     let soon = std::time::Duration::from_millis(300);
     loop {
         let patience = if came + 1 < fits { ctx.deadline } else { soon };
@@ -194,7 +194,7 @@ async fn window_bytes(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// An acknowledgement that says less than the one before it.
+/// Sends an acknowledgement that is lower than the previous one.
 async fn ack_less(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
@@ -214,7 +214,7 @@ async fn ack_less(ctx: &mut Ctx) -> Judged {
     check(got.envelope == sent[2], || "an acknowledged envelope arrived again".to_owned())
 }
 
-/// What was not sent on this stream, though it was on another, cannot be acknowledged.
+/// An envelope that was sent only on another stream cannot be acknowledged on this one.
 async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, _) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
@@ -225,7 +225,8 @@ async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
     }
     pulling.ack(&pulling.epoch.clone(), last).await;
     pulling.close().await.map_err(saw("closing"))?;
-    // Nothing is held, so nothing is sent: even what was good before is too much.
+    // The mailbox is empty and nothing is sent, so even the previously valid acknowledgement is too
+    // high.
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
     let mut pulling = pulling.map_err(saw("a valid proof"))?;
     pulling.ack(&pulling.epoch.clone(), last).await;
@@ -233,7 +234,7 @@ async fn ack_not_sent_here(ctx: &mut Ctx) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-/// An acknowledgement whose epoch has another length.
+/// Sends an acknowledgement whose epoch has the wrong length.
 async fn ack_short_epoch(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, _) = three(ctx).await?;
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
@@ -251,7 +252,7 @@ async fn ack_short_epoch(ctx: &mut Ctx) -> Judged {
     }
 }
 
-/// A stream that is reset in its middle acknowledges nothing.
+/// Resetting a stream acknowledges nothing.
 async fn reset(ctx: &mut Ctx) -> Judged {
     let (mut client, owner, sent) = three(ctx).await?;
     for _ in 0..2 {
@@ -266,7 +267,7 @@ async fn reset(ctx: &mut Ctx) -> Judged {
 use Code::{FailedPrecondition, InvalidArgument, Unauthenticated};
 use Signed::{After, Before};
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-pull.other-nonce", "RLY-03",

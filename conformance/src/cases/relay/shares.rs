@@ -1,5 +1,4 @@
-//! What new mailboxes and single addresses may have of a relay's store (`spec/relay.md`,
-//! section 9).
+//! Storage limits for new mailboxes and for each address (`spec/relay.md`, section 9).
 
 use serde_json::json;
 use tonic::Code;
@@ -16,7 +15,7 @@ use crate::stack::v1::DepositRefusal;
 const MIB: usize = 1 << 20;
 const FULL: i32 = DepositRefusal::Full as i32;
 
-/// Registers somebody else from the same address.
+/// Registers another owner from the same address.
 async fn another(ctx: &mut Ctx, client: &mut Client) -> Result<Owner, crate::verdict::Verdict> {
     let owner = Owner::new(&mut ctx.fresh);
     let pulling = client.pull(&owner, ProofFault::None, &mut ctx.fresh).await;
@@ -24,7 +23,7 @@ async fn another(ctx: &mut Ctx, client: &mut Client) -> Result<Owner, crate::ver
     Ok(owner)
 }
 
-/// A mailbox on its first day.
+/// Fills a mailbox on its first day.
 async fn young(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({ "mailbox_bytes": 64 * MIB })).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -34,7 +33,7 @@ async fn young(ctx: &mut Ctx) -> Judged {
     check(held <= 7 * MIB, || format!("{held} stamped bytes are held on the first day"))
 }
 
-/// Two mailboxes of one address, and one of another.
+/// Fills two mailboxes of one address, then deposits to one of another address.
 async fn one_address(ctx: &mut Ctx) -> Judged {
     let settings = json!({ "mailbox_bytes": MIB, "total_bytes": 8 * MIB });
     let _target = ctx.own_target(&settings).await?;
@@ -44,7 +43,7 @@ async fn one_address(ctx: &mut Ctx) -> Judged {
     let (more, reason) = fill(ctx, &mut client, &second, true).await?;
     check(reason == FULL, || format!("reason {reason}, not FULL"))?;
     check(held + more <= MIB, || format!("{held} and {more} bytes are held for one address"))?;
-    // Whoever has no stamp learns nothing of it (RLY-19).
+    // A depositor without a stamp must not learn the reason (RLY-19).
     let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
     let mut envelope = second.envelope(ctx.now(), &mut ctx.fresh).0;
     envelope.sealed.resize(1_136 + 65_536, 7);
@@ -53,7 +52,7 @@ async fn one_address(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut other, &owner).await
 }
 
-/// After a start nobody has come yet.
+/// After a restart, no owner has connected yet.
 async fn unknown_owners(ctx: &mut Ctx) -> Judged {
     let settings = json!({ "mailbox_bytes": 4 * MIB, "total_bytes": 4 * MIB });
     let mut target = ctx.own_target(&settings).await?;
@@ -69,7 +68,7 @@ async fn unknown_owners(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// As many new mailboxes of one address in two hours as it may have in all.
+/// Over two hours, one address registers its total allowance of mailboxes.
 async fn mailboxes(ctx: &mut Ctx) -> Judged {
     let mut operator = ctx.own_user(&json!({ "mailboxes": 512 })).await?;
     let (mut client, _) = registered(ctx).await?;
@@ -83,7 +82,7 @@ async fn mailboxes(ctx: &mut Ctx) -> Judged {
     registered(ctx).await.map(drop)
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.young", "RLY-78",

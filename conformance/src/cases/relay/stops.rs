@@ -1,5 +1,5 @@
-//! SIGKILL before an answer, and the other ways in which a relay is stopped: whatever
-//! it did of a call, it did as a whole (`spec/relay.md`; annex-targets.md, section 4).
+//! SIGKILL before a response, and other ways of stopping a relay: every call must be atomic
+//! (`spec/relay.md`; annex-targets.md, section 4).
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -25,7 +25,7 @@ fn of_process(what: &str) -> impl Fn(io::Error) -> Verdict {
     move |error| Verdict::Fail(format!("{what}: {error}"))
 }
 
-/// SIGKILL while a request is not complete: nothing of it counts.
+/// SIGKILL during an incomplete request: it has no effect.
 async fn half_request(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (_, owner) = registered(ctx).await?;
@@ -36,7 +36,7 @@ async fn half_request(ctx: &mut Ctx) -> Judged {
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await
 }
 
-/// SIGKILL while proofs are judged: the mailbox can be registered afterwards.
+/// SIGKILL while proofs are being verified: the mailbox can still be registered afterwards.
 async fn proof_unanswered(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let mut client = Client::connect(ctx).await?;
@@ -56,7 +56,7 @@ async fn proof_unanswered(ctx: &mut Ctx) -> Judged {
     nothing_but_new(ctx, &owner, 0).await
 }
 
-/// SIGKILL right after an acknowledgement was written: all of it counts, or nothing.
+/// SIGKILL right after an acknowledgement is sent: it applies fully or not at all.
 async fn ack_unanswered(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (_, owner, sent) = three(ctx).await?;
@@ -77,7 +77,7 @@ async fn ack_unanswered(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// SIGKILL while a Purge is not answered: both envelopes of a key are there, or none.
+/// SIGKILL before a Purge is answered: either both envelopes of the key remain, or neither.
 async fn purge_unanswered(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -116,7 +116,7 @@ async fn purge_unanswered(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// SIGKILL while a drop is not answered: it is the old one or the new one.
+/// SIGKILL before a drop is answered: either the old or the new one is stored.
 async fn put_unanswered(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -137,7 +137,7 @@ async fn put_unanswered(ctx: &mut Ctx) -> Judged {
     put_result(&mut client, &owner, 7, PutCardResult::Stored).await
 }
 
-/// SIGKILL while a drop is read, and after it.
+/// SIGKILL during and after reading a drop.
 async fn reading(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -162,7 +162,7 @@ async fn read_seq(client: &mut Client, owner: &Owner) -> Result<u64, Verdict> {
     Ok(client.calls.get_card(request).await.map_err(saw("GetCard"))?.into_inner().seq)
 }
 
-/// SIGTERM: streams end in order, and so does the process.
+/// SIGTERM: streams and the process shut down gracefully.
 async fn terminated(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({})).await?;
     let (_, owner, sent) = three(ctx).await?;
@@ -189,7 +189,7 @@ async fn terminated(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// SIGSTOP while an owner listens and somebody deposits; SIGCONT.
+/// SIGSTOP while an owner pulls and a client deposits, then SIGCONT.
 async fn suspended(ctx: &mut Ctx) -> Judged {
     let target = ctx.own_target(&json!({})).await?;
     let (client, owner) = registered(ctx).await?;
@@ -206,7 +206,7 @@ async fn suspended(ctx: &mut Ctx) -> Judged {
     check(got.envelope == envelope.bytes(), || "another envelope".to_owned())
 }
 
-/// A second start in the same folder.
+/// Starts a second process on the same directory.
 async fn second_start(ctx: &mut Ctx) -> Judged {
     let target = ctx.own_target(&json!({})).await?;
     let (mut client, owner, sent) = three(ctx).await?;
@@ -225,7 +225,7 @@ async fn second_start(ctx: &mut Ctx) -> Judged {
     check(got.seq > last, || format!("sequence {} after {last}", got.seq))
 }
 
-/// What the folder held is put back, and the relay is told so.
+/// Restores the directory from a backup and tells the relay so.
 async fn put_back(ctx: &mut Ctx) -> Judged {
     let mut target = ctx.own_target(&json!({ "restored": false })).await?;
     let (_, owner, sent) = three(ctx).await?;
@@ -253,7 +253,7 @@ async fn put_back(ctx: &mut Ctx) -> Judged {
         let got = pulling.envelope().await.map_err(saw("a restored envelope"))?;
         check(&got.envelope == bytes, || "another envelope".to_owned())?;
     }
-    // A sequence of the epoch that has ended says nothing here.
+    // A sequence number from the old epoch is invalid.
     pulling.ack(&epoch, last).await;
     expect_code(pulling.next().await, Code::InvalidArgument)?;
     let info = Client::connect(ctx).await?;
@@ -274,7 +274,7 @@ fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-sync.kill-half-request", "RLY-15",

@@ -1,4 +1,4 @@
-//! `Sync` streams that are open and say nothing (`spec/relay.md`, section 9).
+//! Idle `Sync` streams (`spec/relay.md`, section 9).
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -13,21 +13,21 @@ use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::verdict::Verdict;
 
-/// The first of the addresses of loopback that only these streams come from.
+/// First of the loopback addresses reserved for these streams.
 const FIRST: u8 = 30;
-/// Calls of one connection.
+/// Calls per connection.
 const CALLS: usize = 16;
-/// What one address may have, and all.
+/// Stream limits per address and in total.
 const OF_ONE: usize = 64;
 const OF_ALL: usize = 1_024;
-/// How long a busy machine may take to see a thousand streams come or go.
+/// Time that a busy host may need to open or close a thousand streams.
 const PATIENCE: Duration = Duration::from_secs(20);
 
 fn lost(error: std::io::Error) -> Verdict {
     Verdict::Inconclusive(format!("a connection: {error}"))
 }
 
-/// A connection with as many streams as it may have.
+/// A connection with the maximum number of streams.
 struct Idle {
     connection: Connection,
     open: BTreeSet<u32>,
@@ -47,7 +47,7 @@ impl Idle {
         Ok(Self { connection, open })
     }
 
-    /// How many of them the target has not ended.
+    /// Returns the number of streams that the target has not ended.
     async fn count(&mut self) -> Result<usize, Verdict> {
         let ping = frame(kind::PING, 0, 0, &[7; 8]);
         self.connection.write_deaf(&ping).await.map_err(lost)?;
@@ -65,7 +65,7 @@ impl Idle {
     }
 }
 
-/// Waits until no more than so many are open.
+/// Waits until at most `most` streams are open.
 async fn at_most(idle: &mut [Idle], most: usize) -> Judged {
     let until = Instant::now() + PATIENCE;
     loop {
@@ -81,7 +81,7 @@ async fn at_most(idle: &mut [Idle], most: usize) -> Judged {
     }
 }
 
-/// One address opens more than it may have.
+/// One address exceeds its stream limit.
 async fn of_one(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -93,7 +93,7 @@ async fn of_one(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// Eighteen addresses open all that they may have, which is more than there is.
+/// Eighteen addresses each open their maximum, which exceeds the total limit.
 async fn of_all(ctx: &mut Ctx) -> Judged {
     let _target = ctx.own_target(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -103,7 +103,7 @@ async fn of_all(ctx: &mut Ctx) -> Judged {
             idle.push(Idle::open(ctx, last, number).await?);
         }
     }
-    // Whoever has something to leave has a place, again and again.
+    // A client with something to deposit always gets a slot.
     for _ in 0..20 {
         good_deposit(ctx, &mut client, &owner).await?;
         sleep(PATIENCE / 400).await;
@@ -113,7 +113,7 @@ async fn of_all(ctx: &mut Ctx) -> Judged {
     good_deposit(ctx, &mut client, &owner).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-limits.streams", "RLY-64",

@@ -1,4 +1,4 @@
-//! What a relay forgets by its clock (`spec/relay.md`, section 7).
+//! Time-based expiry at a relay (`spec/relay.md`, section 7).
 
 use serde_json::json;
 
@@ -14,9 +14,9 @@ use crate::stack::envelope::HOUR_MS;
 use crate::stack::v1::{self, DepositRefusal, PutCardResult};
 
 const DAY_MS: u64 = 24 * HOUR_MS;
-/// For how long the suite's envelopes live, and a little more.
+/// Slightly more than the lifetime of the suite's envelopes.
 const LIFE_MS: u64 = 3 * DAY_MS + HOUR_MS;
-/// For how long a registration holds (RLY-30).
+/// Lifetime of a registration (RLY-30).
 const REGISTERED_MS: u64 = 60 * DAY_MS;
 
 async fn expired(ctx: &mut Ctx) -> Judged {
@@ -46,7 +46,7 @@ async fn unregistered(ctx: &mut Ctx) -> Judged {
     check(after == 0, || "a day after its registration ended the mailbox still exists".to_owned())
 }
 
-/// Nobody fetches an envelope until shortly before it expires.
+/// An envelope is not fetched until shortly before it expires.
 async fn kept(ctx: &mut Ctx) -> Judged {
     let mut operator = ctx.own_user(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -57,7 +57,7 @@ async fn kept(ctx: &mut Ctx) -> Judged {
     check(got.envelope == envelope.bytes(), || "a different envelope than was stored".to_owned())
 }
 
-/// A registration ends while something is held, so that the mailbox is known still.
+/// A registration lapses while an envelope is stored, so the mailbox is still known.
 async fn lapsed(ctx: &mut Ctx) -> Judged {
     let mut operator = ctx.own_user(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -69,13 +69,13 @@ async fn lapsed(ctx: &mut Ctx) -> Judged {
     let no_room = Fate::Refused(DepositRefusal::NoRoom as i32);
     fate(&mut client, stamped(&owner, &envelope), no_room).await?;
     put_result(&mut client, &owner, 6, PutCardResult::Unregistered).await?;
-    // Another proof, and it goes on.
+    // A new proof renews it.
     let _opened = pull(ctx, &owner).await?;
     fate(&mut client, stamped(&owner, &envelope), Fate::Stored).await?;
     put_result(&mut client, &owner, 6, PutCardResult::Stored).await
 }
 
-/// A mailbox is forgotten and comes again: its sequences go on.
+/// A mailbox is deleted and registered again; its sequence numbers continue.
 async fn sequences(ctx: &mut Ctx) -> Judged {
     let mut operator = ctx.own_user(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -94,7 +94,7 @@ async fn sequences(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// An owner who goes on fetching and never puts another drop.
+/// An owner keeps fetching but never replaces the drop.
 async fn old_drop(ctx: &mut Ctx) -> Judged {
     let mut operator = ctx.own_user(&json!({})).await?;
     let (mut client, owner) = registered(ctx).await?;
@@ -110,7 +110,7 @@ async fn old_drop(ctx: &mut Ctx) -> Judged {
     Client::connect(ctx).await.map(drop)
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relay-times.expired", "RLY-55",

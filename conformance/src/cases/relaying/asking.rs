@@ -1,4 +1,5 @@
-//! Requests that go by a relay (`spec/contacts.md`, section 2): where the answer is to come.
+//! Contact requests sent through a relay (`spec/contacts.md`, section 2), and the return path for
+//! the reply.
 
 use serde_json::{Value, json};
 
@@ -18,7 +19,7 @@ use crate::stack::v1::{GetCardResponse, Msg};
 use crate::verdict::{Judged, Verdict, check};
 use crate::written::Written;
 
-/// Somebody far away, whose invite names a relay at which her intro card lies.
+/// A remote user whose invite lists a relay that stores her intro card.
 struct Far {
     eve: Person,
     relay: Served,
@@ -38,7 +39,7 @@ impl Far {
         Ok(far)
     }
 
-    /// The target's user adds her, with a text.
+    /// Makes the target's user add her, with a text.
     async fn added(&self, user: &mut Operated) -> Judged {
         let invite = Invite::Full {
             identity: self.eve.identity(),
@@ -50,7 +51,7 @@ impl Far {
         user.control.have("contacts.add", arguments).await.map(std::mem::drop)
     }
 
-    /// The card in the request that is left for her.
+    /// Waits for the request deposited for her, and returns the card in it.
     async fn asked(&self) -> Result<Card, Verdict> {
         let left = left_for(public(&self.eve.intro_seed));
         let (_, envelope) = self.relay.first("no request is deposited", PATIENCE, left).await?;
@@ -69,7 +70,7 @@ fn named(card: &Card) -> Vec<RelayEntry> {
     card.contact.as_ref().map(|part| part.relays.clone()).unwrap_or_default()
 }
 
-/// Proofs of the target's contact mailbox.
+/// Returns a filter for proofs of the target's contact mailbox.
 fn proof(card: &Card) -> impl Fn(&Call) -> Option<()> + use<> {
     let mailbox = card.mailbox(1).map(|mailbox| mailbox.to_vec());
     move |call| match call {
@@ -93,7 +94,7 @@ async fn taken(ctx: &mut Ctx) -> Judged {
     check(after > before, || "after a restart the target does not fetch there".to_owned())
 }
 
-/// On a link to her the stamp would be empty in any case (GSP-18).
+/// Tested at a relay, because on a link to her the stamp is always empty (GSP-18).
 async fn unstamped(ctx: &mut Ctx) -> Judged {
     let mut user = ctx.own_user(&json!({})).await?;
     let far = Far::new(ctx).await?;
@@ -120,7 +121,7 @@ async fn registered_first(ctx: &mut Ctx) -> Judged {
     far.added(&mut user).await?;
     let card = user.control.card().await?;
     own.first("the target does not prove its contact mailbox", PATIENCE, proof(&card)).await?;
-    // Her card is read, so that the request could be made.
+    // Her card has been fetched, so the request could be sent.
     let read = |call: &Call| matches!(call, Call::GetCard(_)).then_some(());
     far.relay.wait(1, PATIENCE / 3, read).await;
     let left = left_for(public(&far.eve.intro_seed));
@@ -142,7 +143,7 @@ async fn not_named(ctx: &mut Ctx) -> Judged {
     far.added(&mut user).await?;
     let card = far.asked().await?;
     let before = far.relay.calls(proof(&card)).len();
-    // Now its user sets one.
+    // Now the user configures a relay.
     let own = Served::start(ctx, "own").await?;
     let set = user.spawned.set(&settings(&[&own]));
     set.map_err(|error| Verdict::Error(error.to_string()))?;
@@ -160,12 +161,12 @@ async fn not_named(ctx: &mut Ctx) -> Judged {
             let count = relays.len();
             format!("the target's card names {count} relays instead of only the configured one")
         })?;
-        // The condition is the card; this only keeps the loop from spinning.
+        // The loop ends on the card; the sleep only avoids spinning.
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
     }
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.of-invite", "REQ-29",

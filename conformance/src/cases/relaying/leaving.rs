@@ -1,5 +1,5 @@
-//! Leaving envelopes at the relays of contacts (`spec/relaying.md`, sections 4 and 6): the
-//! target's receipts, which are left like messages.
+//! Deposits at contacts' relays (`spec/relaying.md`, sections 4 and 6), observed through the
+//! target's receipts, which are deposited like messages.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ use crate::stack::v1::{AckResult, DepositRefusal, Msg};
 use crate::stage::{Receipt, Start, Text, answer, arrive, drain, meet, receipt_with, stored, text};
 use crate::verdict::{Judged, Verdict, check};
 
-/// A contact whose card names these relays, and who takes nothing on the link.
+/// Connects a contact whose card lists these relays and who pulls nothing on the link.
 async fn away(
     ctx: &mut Ctx,
     person: &Person,
@@ -28,7 +28,7 @@ async fn away(
     meet(ctx, person, &start).await
 }
 
-/// A text that is stored.
+/// Sends a text and expects it to be stored.
 async fn writes(
     ctx: &mut Ctx,
     person: &Person,
@@ -40,7 +40,7 @@ async fn writes(
     Ok(text)
 }
 
-/// Receipts of a text that were left.
+/// Returns a filter for deposited receipts of a text.
 fn receipt_of(person: &Person, text: &Text) -> impl Fn(&Call) -> Option<Receipt> + use<> {
     let (person, id) = (person.clone(), text.message_id);
     let left = left_for(public(&person.contact_seed));
@@ -51,7 +51,7 @@ fn receipt_of(person: &Person, text: &Text) -> impl Fn(&Call) -> Option<Receipt>
     }
 }
 
-/// Everybody's usual cards, and what the target still has for them.
+/// Cleans up: restores all contacts' usual cards and drains their pending envelopes.
 async fn over(ctx: &mut Ctx) -> Judged {
     for number in 0..3 {
         let mut link = arrive(ctx, &Person::contact(number), &Start::default()).await?;
@@ -85,7 +85,7 @@ async fn linked_alone(ctx: &mut Ctx) -> Judged {
     let start = naming(ctx, &ada, &[&relay]);
     let (mut link, card) = meet(ctx, &ada, &start).await?;
     let (mut to_ben, bens) = away(ctx, &ben, &[&relay]).await?;
-    // The relay is up when the receipt for Ada is made.
+    // Make sure that the relay is connected before Ada's receipt is created.
     let first = writes(ctx, &ben, &mut to_ben, &bens).await?;
     relay.first("nothing is deposited at the relay", PATIENCE, receipt_of(&ben, &first)).await?;
     let text = writes(ctx, &ada, &mut link, &card).await?;
@@ -123,7 +123,8 @@ async fn first_relay(ctx: &mut Ctx) -> Judged {
     })
 }
 
-/// The first relay says nothing. When the second has its turn, and whether the first is let go.
+/// The first relay never responds. Checks when the second is tried, or whether the first is
+/// dropped.
 async fn silent_relay(ctx: &mut Ctx, turn: bool) -> Judged {
     const WHILE: Duration = Duration::from_secs(60);
     let (one, two) = (Served::start(ctx, "relay-1").await?, Served::start(ctx, "relay-2").await?);
@@ -190,7 +191,7 @@ async fn put_off(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// Three contacts with four relays each that refuse everything, twice.
+/// Two rounds of three contacts, each with four relays that refuse everything.
 async fn sixteen(ctx: &mut Ctx) -> Judged {
     let all = Connections::default();
     let mut relays = Vec::new();
@@ -214,8 +215,8 @@ async fn sixteen(ctx: &mut Ctx) -> Judged {
     check(most <= 16, || {
         format!("the target was connected to {most} relays that are not its own")
     })?;
-    // What was refused goes on with the next relay by a SHOULD alone (RLC-24), and whether the
-    // first sixteen keep their places for a minute is the target's choice.
+    // Trying the next relay after a refusal is only a SHOULD (RLC-24), and the target may keep the
+    // first sixteen in their slots for a minute.
     let used = relays.iter().filter(|relay| !relay.calls(|_| Some(())).is_empty()).count();
     if used < 16 {
         return Err(Verdict::Inconclusive(format!(
@@ -230,7 +231,8 @@ async fn relay_clock(ctx: &mut Ctx, ahead: i64) -> Judged {
     relay.behave(|manner| manner.ahead = ahead);
     let (ada, ben) = (Person::contact(0), Person::contact(1));
     let (mut link, card) = away(ctx, &ada, &[&relay]).await?;
-    // The relay is up, and has said its time, when the second receipt is made.
+    // Make sure that the relay is connected and has reported its time before the second receipt is
+    // created.
     let first = writes(ctx, &ada, &mut link, &card).await?;
     relay.first("nothing is deposited at her relay", PATIENCE, receipt_of(&ada, &first)).await?;
     let second = writes(ctx, &ada, &mut link, &card).await?;
@@ -249,7 +251,7 @@ async fn relay_clock(ctx: &mut Ctx, ahead: i64) -> Judged {
     })
 }
 
-/// What the user wrote is left at a relay, which then lies about what comes next.
+/// A relay accepts one message honestly, then lies about the next.
 async fn not_believed(ctx: &mut Ctx, lie: Deposits) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     let mut user = ctx.own_user(&json!({})).await?;
@@ -263,8 +265,8 @@ async fn not_believed(ctx: &mut Ctx, lie: Deposits) -> Judged {
     check(relay.wait(2, PATIENCE, left).await.len() >= 2, || {
         "the second message is not deposited at her relay".to_owned()
     })?;
-    // What a lie does, it does within the time that the truth took; with a try behind it, it
-    // has been judged.
+    // A lie would take effect as quickly as the honest receipt did, and a retry shows that it was
+    // processed.
     relay.wait(3, PATIENCE / 3, left).await;
     let (state, _) = user.control.state(&doubtful).await?;
     check(state == "queued", || {
@@ -273,7 +275,7 @@ async fn not_believed(ctx: &mut Ctx, lie: Deposits) -> Judged {
     user.control.shows(&honest, "at relay").await
 }
 
-/// Her relay's clock is 20 days ahead, and what lives by hers has expired there.
+/// Her relay's clock is 20 days ahead, so an envelope that is valid by her clock has expired there.
 async fn expiry(ctx: &mut Ctx) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     let ahead = 20 * 24 * HOUR_MS;
@@ -296,14 +298,14 @@ async fn expiry(ctx: &mut Ctx) -> Judged {
     check(first.expires_at < there && second.expires_at >= there, || {
         format!("the envelope expires at {}, and the relay's clock says {there}", second.expires_at)
     })?;
-    // Once more, and no more.
+    // It is resealed exactly once.
     let found = relay.wait(3, PATIENCE / 3, &left).await;
     check(found.len() == 2, || {
         "after a second EXPIRY the message is sealed a third time".to_owned()
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.newest-card", "RLC-13",

@@ -1,4 +1,5 @@
-//! Own relays: registering, cards in drops, fetching (`spec/relaying.md`, sections 2 and 3).
+//! The target's own relays: registration, card drops and fetching (`spec/relaying.md`, sections 2
+//! and 3).
 
 use std::time::Duration;
 
@@ -37,7 +38,7 @@ fn put(call: &Call) -> Option<crate::stack::v1::PutCardRequest> {
     }
 }
 
-/// Acknowledgements on the stream of a mailbox.
+/// Returns a filter for acknowledgements on a mailbox's stream.
 fn acked(mailbox: [u8; 32]) -> impl Fn(&Call) -> Option<u64> {
     move |call| match call {
         Call::PullAck { mailbox: of, up_to } if *of == mailbox => Some(*up_to),
@@ -49,12 +50,12 @@ fn names(card: &Card, relay: &Served) -> bool {
     card.contact.iter().flat_map(|part| &part.relays).any(|entry| entry.key == relay.key())
 }
 
-/// The target's contact card as Ada sees it on a new link.
+/// Returns the target's contact card, as Ada sees it on a new link.
 async fn card_of(ctx: &mut Ctx) -> Result<Card, Verdict> {
     Ok(meet(ctx, &Person::contact(0), &Start::default()).await?.1)
 }
 
-/// The same as soon as it names these relays.
+/// The same, once the card lists these relays.
 async fn card_naming(ctx: &mut Ctx, relays: &[&Served]) -> Result<Card, Verdict> {
     let until = Instant::now() + PATIENCE;
     loop {
@@ -67,12 +68,12 @@ async fn card_naming(ctx: &mut Ctx, relays: &[&Served]) -> Result<Card, Verdict>
                 "the target's card does not name its relays".to_owned(),
             ));
         }
-        // A look now and then, and no busy loop of links.
+        // Pause between polls, to avoid a busy loop of links.
         relays[0].wait(usize::MAX, Duration::from_millis(50), proof).await;
     }
 }
 
-/// A mailbox of a card.
+/// Returns a card's mailbox of the given kind.
 fn mailbox(card: &Card, kind: u8) -> Result<[u8; 32], Verdict> {
     card.mailbox(kind).ok_or_else(|| Verdict::Fail("the card lacks a mailbox".to_owned()))
 }
@@ -105,7 +106,7 @@ async fn deposit_key(ctx: &mut Ctx) -> Judged {
     let _target = with_own(ctx, &[&relay]).await?;
     let card = card_of(ctx).await?;
     let (intro, contact) = (mailbox(&card, 0)?, mailbox(&card, 1)?);
-    // It may have mailboxes that this card does not name, and prove them first.
+    // It may have mailboxes that this card does not list, and prove those first.
     for own in [intro, contact] {
         let of_own = |call: &Call| proof(call).filter(|proof| proof.mailbox == own);
         relay.wait(1, PATIENCE, of_own).await;
@@ -185,7 +186,7 @@ async fn old_drop(ctx: &mut Ctx, ahead_ms: u64, follows: bool) -> Judged {
     if follows {
         let above = |call: &Call| seen(call).filter(|seq| *seq > newer);
         let found = relay.first("no card above the sequence of OLD", PATIENCE, above).await;
-        // It is there, and had the time for it.
+        // The target is running and has had time to react.
         let card = card_of(ctx).await?;
         return found.map(|_| ()).map_err(|_| {
             Verdict::Fail(format!(
@@ -208,7 +209,7 @@ async fn no_more_than_four(ctx: &mut Ctx) -> Judged {
         relays.push(Served::start(ctx, &format!("relay-{number}")).await?);
     }
     let all: Vec<&Served> = relays.iter().collect();
-    // Settings with five may be refused as a whole; those with four are used.
+    // Settings with five relays may be rejected outright; those with four must work.
     let refused = match with_own(ctx, &all).await {
         Ok(target) => Ok(target),
         Err(Verdict::Fail(_)) => Err(with_own(ctx, &all[..4]).await?),
@@ -225,7 +226,7 @@ async fn no_more_than_four(ctx: &mut Ctx) -> Judged {
         relay.first("a configured relay is not used", PATIENCE, proof).await?;
     }
     if refused.is_ok() {
-        // The fifth one would have come with the others.
+        // The fifth would have been contacted along with the others.
         relays[4].wait(1, Duration::from_secs(1), proof).await;
     }
     let used = |relay: &&Served| !relay.calls(proof).is_empty();
@@ -255,7 +256,7 @@ async fn taken_out(ctx: &mut Ctx) -> Judged {
     check(card.seq > named.seq, || "two cards have the same sequence".to_owned())
 }
 
-/// When streams of a mailbox were opened of which each ends at once.
+/// Measures when a mailbox's streams are reopened if each ends immediately.
 async fn streams_again(ctx: &mut Ctx, ends: PullEndReason, least: Duration) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     relay.behave(|manner| manner.ends = Some(ends));
@@ -268,7 +269,7 @@ async fn streams_again(ctx: &mut Ctx, ends: PullEndReason, least: Duration) -> J
         let Some((before, _)) = before else { continue };
         seen += 1;
         let after = at.duration_since(*before);
-        // The end is said a moment after the proof.
+        // The relay ends the stream slightly after the proof.
         check(after >= least - Duration::from_millis(20), || {
             format!("a stream is opened again {after:?} after it ended")
         })?;
@@ -280,7 +281,7 @@ async fn streams_again(ctx: &mut Ctx, ends: PullEndReason, least: Duration) -> J
     Ok(())
 }
 
-/// Letters of Ada's at the relay, with gaps between their sequences.
+/// Queues messages from Ada at the relay, with gaps in their sequence numbers.
 async fn fetched(ctx: &mut Ctx) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     let mut target = with_own(ctx, &[&relay]).await?;
@@ -311,7 +312,7 @@ async fn fetched(ctx: &mut Ctx) -> Judged {
     Ok(())
 }
 
-/// By way of a relay the same is refused as on a link.
+/// Envelopes from a relay are refused by the same rules as on a link.
 async fn judged_alike(ctx: &mut Ctx, for_strangers: bool) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     let _target = with_own(ctx, &[&relay]).await?;
@@ -319,7 +320,7 @@ async fn judged_alike(ctx: &mut Ctx, for_strangers: bool) -> Judged {
     let (mut link, card) = meet(ctx, &ada, &Start::default()).await?;
     let own = mailbox(&card, u8::from(!for_strangers))?;
     let letter = |letter: &mut crate::session::Letter| letter.envelope.mailbox = own;
-    // Somebody else's signature under her name; then hers.
+    // First a forged signature under her name, then her own.
     let forged = text_changed(ctx, &ada, &card, |wrong| {
         letter(wrong);
         wrong.signer_seed = [3; 32];
@@ -347,7 +348,7 @@ async fn judged_alike(ctx: &mut Ctx, for_strangers: bool) -> Judged {
     gives(&mut link, &good.parcel, 0, AckResult::Duplicate).await
 }
 
-/// What looks like a letter for the target's intro mailbox, and does not open.
+/// Returns an envelope for the target's intro mailbox that looks valid but cannot be opened.
 fn junk(ctx: &mut Ctx, card: &Card) -> Result<Parcel, Verdict> {
     let now = ctx.now();
     let key = card.sealing_at(now).map(|key| key_id(&key.public)).unwrap_or_default();
@@ -358,7 +359,7 @@ fn junk(ctx: &mut Ctx, card: &Card) -> Result<Parcel, Verdict> {
     }))
 }
 
-/// A relay brings more for the intro mailbox than may be opened in a second.
+/// A relay delivers more for the intro mailbox than may be decrypted in a second.
 async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     const MANY: u64 = 250;
     let relay = Served::start(ctx, "relay-1").await?;
@@ -373,7 +374,7 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     for _ in 0..16 {
         texts.push(text(ctx, &eve, &intro)?.parcel);
     }
-    // What the relay has not brought yet changes nothing.
+    // Baseline, before the relay has delivered anything.
     relay
         .first("the intro mailbox is not proved", PATIENCE, |call| {
             proof(call).filter(|proof| proof.mailbox == own)
@@ -393,8 +394,8 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
         if asked(&mut link, four).await?.contains(&(RefusalReason::Busy as i32)) {
             return Ok(());
         }
-        // On a busy machine a budget may have room again by now. More at once would be too many
-        // for the link's own (LIM-09).
+        // On a busy host the budget may have refilled by now. Sending more at once would exceed the
+        // link's own limit (LIM-09).
         sleep(Duration::from_secs(1)).await;
     }
     Err(Verdict::Fail(
@@ -402,7 +403,7 @@ async fn openings_of_all(ctx: &mut Ctx) -> Judged {
     ))
 }
 
-/// What is said to these, handed over at once.
+/// Sends these envelopes at once and returns the reason in each `Ack`.
 async fn asked(link: &mut crate::peer::Link, texts: &[Parcel]) -> Result<Vec<i32>, Verdict> {
     for parcel in texts {
         link.send(&parcel.frame(0)).await;
@@ -414,7 +415,8 @@ async fn asked(link: &mut crate::peer::Link, texts: &[Parcel]) -> Result<Vec<i32
     Ok(reasons)
 }
 
-/// A request behind more than may be opened in a second; SIGKILL when all is acknowledged.
+/// Queues a request behind more than may be decrypted in a second, and sends SIGKILL once all is
+/// acknowledged.
 async fn kept_unopened(ctx: &mut Ctx) -> Judged {
     const MANY: u64 = 120;
     let relay = Served::start(ctx, "relay-1").await?;
@@ -436,20 +438,20 @@ async fn kept_unopened(ctx: &mut Ctx) -> Judged {
     relay.first("no PullAck of the last one", PATIENCE, all).await?;
     let started = target.restart().await;
     started.map_err(|e| Verdict::Fail(format!("cannot restart the target: {e}")))?;
-    // The request has a receipt (REQ-19), which only Eve's mailbox gets.
+    // The request gets a receipt (REQ-19), which goes only to Eve's mailbox.
     let mut link = ctx.link(&eve).await?;
     begin(ctx, &mut link, &eve, &Start::default()).await;
     let key = eve.sealing_key();
     receipt_with(&mut link, &eve, &key, &request.message_id).await.map(|_| ())
 }
 
-/// A relay that does not prove the key that the settings name.
+/// A relay fails to prove the key in the target's settings.
 async fn unproved(ctx: &mut Ctx, lie: InfoLie) -> Judged {
     let relay = Served::start(ctx, "relay-1").await?;
     relay.behave(|manner| manner.lie = Some(lie));
     let _target = with_own(ctx, &[&relay]).await?;
     let info = |call: &Call| matches!(call, Call::Info).then_some(());
-    // It asks again after a moment: by then all would have come that follows the first.
+    // By the time it retries, anything that followed the first call would have arrived.
     let asked = relay.wait(2, PATIENCE, info).await;
     check(!asked.is_empty(), || "the target does not contact its own relay".to_owned())?;
     let more = relay.calls(|call| (!matches!(call, Call::Info)).then_some(()));
@@ -461,7 +463,7 @@ async fn unproved(ctx: &mut Ctx, lie: InfoLie) -> Judged {
 }
 
 async fn stored_first(ctx: &mut Ctx) -> Judged {
-    // Registered, and killed as soon as the card names the relay: it names it again.
+    // Killed as soon as its card lists the relay, it must still list it after the restart.
     let relay = Served::start(ctx, "relay-1").await?;
     let mut target = with_own(ctx, &[&relay]).await?;
     let ada = Person::contact(0);
@@ -475,7 +477,7 @@ async fn stored_first(ctx: &mut Ctx) -> Judged {
     stored(&mut link, &text.parcel, 0).await
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.registered-first", "RLC-02",

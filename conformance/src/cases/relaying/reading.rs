@@ -1,5 +1,5 @@
-//! Reading contacts' cards from drops (`spec/relaying.md`, section 5; `spec/relay.md`,
-//! section 6): a card that a reader takes shows in its next `Hello`.
+//! Fetching contacts' cards from drops (`spec/relaying.md`, section 5; `spec/relay.md`, section 6).
+//! An accepted card shows in the target's next `Hello`.
 
 use serde_json::json;
 
@@ -19,22 +19,22 @@ use crate::stack::v1::GetCardResponse;
 use crate::stage::{Start, arrive, came, confirmed, meet, stored, text};
 use crate::verdict::{Judged, Verdict, check};
 
-/// What is wrong with a drop.
+/// The defect of a drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Fault {
-    /// It holds somebody else's card.
+    /// It holds another person's card.
     Identity,
     /// It holds the intro card.
     Kind,
-    /// Its sequence is larger than the card's.
+    /// Its sequence number is higher than the card's.
     Sequence,
     /// Another mailbox signed it.
     Signature,
     /// It is sealed under another read key.
     ReadKey,
-    /// Its blob has another layout.
+    /// Its blob has the wrong layout.
     Layout,
-    /// Its blob has another length.
+    /// Its blob has the wrong length.
     Length,
     /// Its padding is not zero.
     Padding,
@@ -42,7 +42,7 @@ enum Fault {
     Ahead,
 }
 
-/// A drop of somebody's contact mailbox, with this card in it.
+/// Returns a drop with this card for `owner`'s contact mailbox.
 fn drop_of(
     ctx: &mut Ctx,
     owner: &Person,
@@ -75,7 +75,7 @@ fn drop_of(
     GetCardResponse { seq, blob, signature }
 }
 
-/// The sequence of somebody's contact card that the target says it holds.
+/// Returns the sequence number of the contact card that the target reports holding for `person`.
 pub(crate) async fn held(ctx: &mut Ctx, person: &Person) -> Result<u64, Verdict> {
     let mut link = ctx.link(person).await?;
     let hello = link.expect(|frame| match frame {
@@ -85,7 +85,7 @@ pub(crate) async fn held(ctx: &mut Ctx, person: &Person) -> Result<u64, Verdict>
     hello.await.map_err(came("no Hello"))
 }
 
-/// Shows a card whose key ends in three days, so that the target looks for a newer one.
+/// Returns a card whose key expires in three days, which makes the target look for a newer one.
 fn ending(ctx: &Ctx, person: &Person, relay: &Served) -> (u64, Start) {
     let start = naming(ctx, person, &[relay]);
     let bytes = start.card.clone().unwrap_or_default();
@@ -100,7 +100,7 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
     let (ada, ben, cyr) = (Person::contact(0), Person::contact(1), Person::contact(2));
     let (seq, adas) = ending(ctx, &ada, &relay);
     let (_, cyrs) = ending(ctx, &cyr, &relay);
-    // Later than every card of theirs so far.
+    // Later than all of their earlier cards.
     let newer = seq + 600_000;
     let mut other_key = ada.clone();
     other_key.sealing_seed = ctx.fresh.array();
@@ -126,7 +126,7 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
     let _other = arrive(ctx, &cyr, &cyrs).await?;
     relay.first("his drop is not read", PATIENCE, reads(&cyr)).await?;
     std::mem::drop(link);
-    // The twin, which was read later, is taken.
+    // The valid control, which is fetched later, is accepted.
     let until = std::time::Instant::now() + ctx.deadline;
     while held(ctx, &cyr).await? != newer {
         if std::time::Instant::now() > until {
@@ -137,7 +137,7 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
     check(of_ada == seq && of_ben != newer, || {
         format!("{fault:?}: the card is accepted (hers is {of_ada}, previously {seq})")
     })?;
-    // Her receipts are still sealed to the key that she has shown.
+    // Her receipts are still sealed to the key she presented.
     let (mut link, card) = meet(ctx, &ada, &Start { card: adas.card, ..Start::default() }).await?;
     let text = text(ctx, &ada, &card)?;
     stored(&mut link, &text.parcel, 0).await?;
@@ -145,7 +145,7 @@ async fn read(ctx: &mut Ctx, fault: Fault) -> Judged {
     Session::open(ctx, ben).await.map(|_| ())
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.read-identity", "RLC-19",

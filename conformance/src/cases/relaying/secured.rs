@@ -1,4 +1,4 @@
-//! Relays with TLS, and certificates that are not good (`spec/relay.md`, section 2).
+//! Relays with TLS and invalid certificates (`spec/relay.md`, section 2).
 
 use std::io;
 
@@ -10,21 +10,21 @@ use crate::ctx::Ctx;
 use crate::served::{Call, Served, Signer};
 use crate::verdict::{Judged, Verdict, check};
 
-/// Where the suite's relays are dialled.
+/// Address of the suite's relays.
 const HOST: &str = "127.0.0.1";
 
-/// What is wrong with a certificate.
+/// The defect of a certificate.
 #[derive(Debug, Clone, Copy)]
 enum Fault {
-    /// Nobody trusts who signed it.
+    /// Its issuer is not trusted.
     Signer,
     /// It is for another host.
     Host,
-    /// It has ended.
+    /// It has expired.
     Ended,
 }
 
-/// Two own relays that differ in their certificates.
+/// Configures two relays that differ only in their certificates.
 async fn refused(ctx: &mut Ctx, fault: Fault) -> Judged {
     let broken = |error: io::Error| Verdict::Error(error.to_string());
     let trusted = Signer::new().map_err(broken)?;
@@ -42,7 +42,7 @@ async fn refused(ctx: &mut Ctx, fault: Fault) -> Judged {
     good.first("nothing is fetched from the relay with a valid certificate", PATIENCE, pull)
         .await?;
     bad.first("TLS is not attempted", PATIENCE, |call| Some(call.clone())).await?;
-    // A second try may ask for less than the first.
+    // A retry might verify less strictly than the first attempt.
     let calls = bad.wait(2, PATIENCE, |call| Some(call.clone())).await;
     let ended = |call: &Call| matches!(call, Call::Tls { spoke: false });
     check(calls.iter().all(|(_, call)| ended(call)), || {
@@ -50,7 +50,7 @@ async fn refused(ctx: &mut Ctx, fault: Fault) -> Judged {
     })
 }
 
-/// All of them.
+/// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
     script!("relays.certificate-signer", "RLY-68",

@@ -1,4 +1,4 @@
-//! Frames as the vectors write them.
+//! Frames in the vectors' representation.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use crate::stack::Taken;
 use crate::stack::frame::{Frame, Frames};
 use crate::stack::v1::{AckResult, ByeReason, Mailboxes, RefusalReason};
 
-/// Reads a whole stream; what it ends inside of is left out.
+/// Parses a whole stream, ignoring a trailing incomplete frame.
 pub(super) fn answer(stream: &[u8]) -> Taken<Value> {
     let mut frames = Frames::default();
     frames.put(stream);
@@ -31,7 +31,7 @@ fn proofs(frame: &Mailboxes) -> Value {
     list.into()
 }
 
-/// A name of `proto/` without the enum's name in front.
+/// Strips the enum prefix from a name in `proto/`.
 fn short(name: &str, prefix: &str) -> String {
     name.strip_prefix(prefix).unwrap_or(name).to_owned()
 }

@@ -1,4 +1,4 @@
-//! Sealed messages as the vectors write them.
+//! Sealed messages in the vectors' representation.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use crate::stack::envelope::{Envelope, envelope_id, key_id, purge_hash};
 use crate::stack::seal::{self, Encapsulation, SealingKey, Signed};
 use crate::stack::{Taken, body, crypto};
 
-/// What `seal-long` gives.
+/// The output fields of `seal-long`.
 const LONG_OUTPUT: [&str; 4] = ["enc", "message_id", "signed_hash", "envelope_id"];
 
 pub(super) fn answer(input: &Input<'_>) -> Taken<Value> {

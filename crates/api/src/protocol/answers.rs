@@ -1,103 +1,103 @@
-//! What requests are answered with.
+//! Response types.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{ChatLine, Diagnosis, MessageLine, Request, Safety, SettingsLine, Unreached, Visible};
 
-/// The answer to a [`Request`] that was carried out.
+/// The response to a successful [`Request`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 #[non_exhaustive]
 pub enum Response {
-    /// It is done; an empty object.
+    /// Success without data: an empty object.
     Done {},
-    /// To `status`.
+    /// Response to `status`.
     Status(Box<Status>),
-    /// To `diagnose`.
+    /// Response to `diagnose`.
     Diagnosis(Box<Diagnosis>),
-    /// To `address`.
+    /// Response to `address`.
     Address(Address),
-    /// To `own_card`.
+    /// Response to `own_card`.
     OwnCard(OwnCard),
-    /// To `contacts`.
+    /// Response to `contacts`.
     Contacts {
         /// In the order in which they were added.
         contacts: Vec<ContactLine>,
     },
-    /// To `contact` and whatever changes one.
+    /// Response to `contact` and to requests that change a contact.
     Contact {
-        /// As they stand now.
+        /// The contact's current state.
         contact: ContactLine,
     },
-    /// To `requests`.
+    /// Response to `requests`.
     Requests {
-        /// In the order of their identities.
+        /// Sorted by identity.
         requests: Vec<RequestedLine>,
     },
-    /// To `safety_number`.
+    /// Response to `safety_number`.
     SafetyNumber(SafetyNumber),
-    /// To `nearby`.
+    /// Response to `nearby`.
     Nearby {
-        /// Everybody who is linked.
+        /// All linked peers.
         people: Vec<NearbyLine>,
     },
-    /// To `send`.
+    /// Response to `send`.
     Queued(Queued),
-    /// To `chats`.
+    /// Response to `chats`.
     Chats {
-        /// That with the newest message first.
+        /// Sorted by latest message, newest first.
         chats: Vec<ChatLine>,
     },
-    /// To `history`.
+    /// Response to `history`.
     History {
         /// Newest first.
         messages: Vec<MessageLine>,
     },
-    /// To `message`.
+    /// Response to `message`.
     Message {
         /// The message.
         message: Box<MessageLine>,
     },
-    /// To `kept`.
+    /// Response to `kept`.
     Kept {
         /// The note; absent where there is none.
         #[serde(skip_serializing_if = "Option::is_none")]
         text: Option<String>,
     },
-    /// To `settings` and whatever changes them.
+    /// Response to `settings` and to requests that change them.
     Settings(Box<SettingsLine>),
-    /// To `safety` and whatever changes it.
+    /// Response to `safety` and to requests that change it.
     Safety(Box<Safety>),
-    /// To `dial`.
+    /// Response to `dial`.
     Dialled(Dialled),
-    /// To `contact_relays`.
+    /// Response to `contact_relays`.
     ContactRelays {
         /// In the order of the card.
         relays: Vec<ContactRelay>,
     },
 }
 
-/// How a node is.
+/// A node's status.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status {
     /// The version of the program.
     pub version: String,
-    /// The process.
+    /// The process id.
     pub pid: u32,
-    /// The own name.
+    /// The user's name.
     pub name: String,
-    /// The own identity.
+    /// The local identity.
     pub identity: String,
-    /// This start of the node.
+    /// The id of this run of the node.
     pub instance: String,
-    /// The TCP port of links; 0 when the node listens nowhere.
+    /// The TCP port for links; 0 if the node is not listening.
     pub port: u16,
-    /// Who may see this node.
+    /// The node's visibility.
     pub visibility: Visible,
-    /// The profile's folder.
+    /// The profile directory.
     pub profile: String,
-    /// When the node started.
+    /// The node's start time.
     pub started_at: u64,
     /// The node's clock.
     pub now: u64,
@@ -105,60 +105,58 @@ pub struct Status {
     pub contacts: usize,
     /// Contacts who are linked now.
     pub contacts_linked: usize,
-    /// Others who are linked now.
+    /// Linked peers that are not contacts.
     pub strangers_linked: usize,
-    /// Messages that the user has not seen.
+    /// Unread messages.
     pub unread: u64,
-    /// What this node holds for others.
+    /// Envelopes stored for forwarding to others.
     #[serde(default)]
     pub carried: CarriedLine,
-    /// Envelopes of ours, messages and receipts, that are nowhere but here yet: no
-    /// peer and no relay has stored them.
+    /// Outgoing envelopes (messages and receipts) that no peer or relay has stored yet.
     #[serde(default)]
     pub waiting: u64,
-    /// What is wrong with the store, and what to do; absent while all is well.
+    /// The store error and its remedy; absent if the store works.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub store_failed: Option<String>,
-    /// This profile is in use in another place, too, and how that is known; absent
-    /// while nothing says so.
+    /// Evidence that this profile is also in use elsewhere, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub elsewhere: Option<Elsewhere>,
-    /// Whether there is a recovery code for this profile.
+    /// True if this profile has a recovery code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recovery: Option<bool>,
-    /// The relays of the settings, in their order, then those taken from invites.
+    /// The configured relays in order, followed by those adopted from invites.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub relays: Vec<RelayLine>,
 }
 
-/// How it is known that a profile is in use in two places.
+/// Evidence that a profile is in use in two places.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Elsewhere {
-    /// Another node of this profile wanted to link with this one.
+    /// Another node with this profile tried to link with this one.
     Link,
-    /// Another one fetches its messages from a relay.
+    /// Another node is fetching this profile's messages from a relay.
     Relay,
-    /// A relay or a contact has a newer card of it than this node: it was in use in
-    /// another place, or an older copy was put back.
+    /// A relay or contact has a newer card for this profile than this node. The profile was used
+    /// elsewhere, or an older backup was restored.
     Card,
-    /// Something that this version has no word for.
+    /// A value unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// A relay of one's own.
+/// One of the user's own relays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RelayLine {
-    /// As it stands in the settings.
+    /// The URL as written in the settings.
     pub url: String,
-    /// How it stands with it.
+    /// The connection state.
     pub state: RelayState,
-    /// Why it is not reached or not used, where that is known.
+    /// The reason it is unreachable or unused, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Unreached>,
-    /// It was taken from an invite, because the settings had none.
+    /// True if it was adopted from an invite because no relay was configured.
     #[serde(default)]
     pub adopted: bool,
 }
@@ -188,31 +186,31 @@ impl ContactRelay {
     }
 }
 
-/// How it stands with a relay.
+/// The state of a relay connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum RelayState {
-    /// The first connection is on its way.
+    /// The first connection attempt is in progress.
     Connecting,
-    /// Connected, and it has proved its key.
+    /// Connected and authenticated.
     Up,
-    /// Nobody answers there.
+    /// No response at the address.
     Unreachable,
-    /// Whoever answers does not have its key.
+    /// The server does not have the expected key.
     OtherKey,
-    /// Whoever answers speaks something else.
+    /// The server speaks a different protocol.
     NotARelay,
-    /// There is no TLS, or no certificate that is good for its name.
+    /// The server has no TLS, or no certificate valid for its name.
     NotPrivate,
-    /// It is reached through Tor alone, and there is no Tor that works.
+    /// The relay is reachable only through Tor, and Tor is unavailable.
     NoTor,
-    /// It has no TLS that is good for it. `insecure` allows that, but not while Safety is
-    /// on: nothing was sent.
+    /// The relay has no valid TLS. `insecure` allows that, but not while Safety is on, so nothing
+    /// was sent.
     Safety,
-    /// Connected, and it has no free mailbox for this node.
+    /// Connected, but the relay has no free mailbox for this node.
     Full,
-    /// Something that this version has no word for.
+    /// A value unknown to this version.
     #[serde(other)]
     Other,
 }
@@ -220,32 +218,32 @@ pub enum RelayState {
 /// Envelopes that a node holds for others and cannot open.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CarriedLine {
-    /// How many.
+    /// The number of envelopes.
     pub envelopes: u64,
-    /// Their bytes together.
+    /// Their total size.
     pub bytes: u64,
 }
 
-/// The own address.
+/// The local address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Address {
-    /// `mesh:…`, what others add.
+    /// The `mesh:…` invite that others add.
     pub address: String,
     /// The shorter `mesh:…` for people on the same network.
     pub bare: String,
-    /// The own identity.
+    /// The local identity.
     pub identity: String,
-    /// Where the relays are that `address` names. Without one it leads to this node on the
-    /// same network only.
+    /// The addresses of the relays in `address`. Without any, the invite works only on the local
+    /// network.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub relays: Vec<String>,
-    /// Relays of the settings, as they stand there, that `address` has room for and does not
-    /// name: nothing can be left there for this node yet.
+    /// Configured relays, as written in the settings, that would fit in `address` but are omitted
+    /// because they cannot accept deposits for this node yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lacks: Vec<String>,
 }
 
-/// The own contact card.
+/// The local contact card.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OwnCard {
     /// Its bytes in base64.
@@ -257,102 +255,103 @@ pub struct OwnCard {
 pub struct SafetyNumber {
     /// Groups of digits; the same on both sides.
     pub number: String,
-    /// Whose.
+    /// The contact's identity.
     pub identity: String,
-    /// Whether the user has compared it.
+    /// True if the user has verified it.
     pub verified: bool,
 }
 
-/// A message that is durable.
+/// A message that is durably queued.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Queued {
     /// Its id.
     pub message_id: String,
-    /// Its first state.
+    /// Its initial state.
     pub state: String,
 }
 
-/// What came of a dial.
+/// The result of a dial.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dialled {
-    /// Where.
+    /// The dialled address.
     pub address: String,
-    /// Who answered there.
+    /// The identity of the peer that answered.
     pub identity: String,
 }
 
 /// A contact.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContactLine {
-    /// Who.
+    /// The contact's identity.
     pub identity: String,
-    /// What the user calls them.
+    /// The contact's local name.
     pub name: String,
     /// `accepted` or `blocked`.
     pub standing: String,
-    /// Whether the safety number was compared.
+    /// True if the safety number was verified.
     pub verified: bool,
-    /// Whether their contact card is here: they have accepted us too.
+    /// True if we have their contact card, which means they have accepted us too.
     pub has_card: bool,
-    /// Relays that their card names.
+    /// The number of relays in their card.
     #[serde(default)]
     pub relays: usize,
-    /// Whether they are linked now.
+    /// True if they are currently linked.
     pub linked: bool,
-    /// Messages of theirs that the user has not seen.
+    /// Unread messages from them.
     pub unread: u64,
-    /// Messages of theirs that have not come, though later ones have.
+    /// Messages from them that are missing although later ones have arrived.
     #[serde(default)]
     pub missing: u64,
-    /// Their earlier identity, where this one has taken its place with what stands on their
-    /// paper; until the safety number was compared anew.
+    /// Their previous identity, if this one succeeded it using the recovery sheet. Present until
+    /// the safety number is verified again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub identity_before: Option<String>,
-    /// When they were added.
+    /// The time they were added.
     pub added_at: u64,
-    /// In the answer to what gave them their name: the one that was wanted, where another
-    /// contact is called so and `name` has a number behind it.
+    /// The requested name, if it was taken and `name` has a number appended. Present only in the
+    /// response to the request that set the name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wanted_name: Option<String>,
 }
 
-/// Somebody who asks to be a contact.
+/// An incoming contact request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestedLine {
-    /// Who, proved.
+    /// The requester's authenticated identity.
     pub identity: String,
-    /// What they call themselves: anybody's name, or none.
+    /// The requester's self-chosen name. Unverified; may be empty.
     pub own_name: String,
-    /// What they say; may be empty.
+    /// The request's message; may be empty.
     pub text: String,
-    /// When it was written, by their clock.
+    /// The send time on the requester's clock.
     pub sent_at: u64,
-    /// When it was stored here.
+    /// The time it was stored locally.
     pub stored_at: u64,
     /// The address that it came from, or `relay`.
     pub from: String,
 }
 
-/// Somebody who is linked.
+/// A linked peer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NearbyLine {
-    /// Who, proved.
+    /// The requester's authenticated identity.
     pub identity: String,
-    /// What they call themselves; absent until their card came.
+    /// The peer's self-chosen name; absent until their card arrives.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_name: Option<String>,
-    /// What the user calls them; absent for a stranger.
+    /// The contact's local name; absent for a stranger.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<String>,
-    /// Whether they have accepted us as a contact and we not them.
+    /// True if they have accepted us as a contact but we have not accepted them.
     pub wants_contact: bool,
 }
 
 impl Response {
-    /// Reads the `ok` part of the answer to `request`.
+    /// Parses the `ok` field of the response to `request`.
     ///
     /// # Errors
-    /// When it is not what that request is answered with.
+    ///
+    /// If it is not the response type of that request.
     pub fn from_value(request: &Request, ok: Value) -> Result<Self, serde_json::Error> {
         use serde_json::from_value;
         #[derive(Deserialize)]
@@ -407,7 +406,7 @@ impl Response {
             | Request::Verify { .. } => {
                 Self::Contact { contact: from_value::<Contact>(ok)?.contact }
             }
-            // An empty object for somebody who was no contact.
+            // The response is an empty object if the identity was not a contact.
             Request::Unblock { .. } => match from_value::<Contact>(ok) {
                 Ok(Contact { contact }) => Self::Contact { contact },
                 Err(_) => Self::Done {},

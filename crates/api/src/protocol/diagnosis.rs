@@ -1,27 +1,26 @@
-//! What a node has noticed of its surroundings, in numbers and without a
-//! conclusion: that is drawn by whoever asks.
+//! Raw network statistics of a node. Interpreting them is left to the client.
 
 use serde::{Deserialize, Serialize};
 
-/// The answer to `diagnose`.
+/// The response to `diagnose`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnosis {
-    /// The beacons of each socket.
+    /// Beacon counters per socket.
     #[serde(default)]
     pub beacons: Vec<BeaconLine>,
-    /// Whose beacons were heard.
+    /// Nodes whose beacons were received.
     #[serde(default)]
     pub neighbours: Vec<NeighbourLine>,
-    /// Somebody who was heard of late is not among them, for want of room.
+    /// True if a recently seen node is omitted because the table is full.
     #[serde(default)]
     pub crowded: bool,
     /// The links that are up.
     #[serde(default)]
     pub links: Vec<LinkLine>,
-    /// The last dial to each address that was dialled of late.
+    /// The latest dial to each recently dialled address.
     #[serde(default)]
     pub dials: Vec<DialLine>,
-    /// How often somebody on another machine has connected with this node.
+    /// The number of connections accepted from other hosts.
     #[serde(default)]
     pub accepted: u64,
     /// The clocks of linked contacts and of relays that are up.
@@ -29,34 +28,34 @@ pub struct Diagnosis {
     pub clocks: Vec<ClockLine>,
 }
 
-/// The beacons of one socket since the node was started.
+/// Beacon counters of one socket since the node started.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BeaconLine {
     /// The interface.
     pub interface: String,
     /// 4 or 6.
     pub ip_version: u8,
-    /// Sent.
+    /// Beacons sent.
     pub sent: u64,
-    /// Not taken by the system.
+    /// Sends that the OS rejected.
     pub failed: u64,
-    /// Heard, of others.
+    /// Beacons received from other nodes.
     pub heard: u64,
-    /// How long ago the last of these came.
+    /// Time since the last beacon was received.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub heard_ms_ago: Option<u64>,
 }
 
-/// Somebody whose beacons were heard. Who it is is not known by that.
+/// A node whose beacons were received. Beacons do not reveal its identity.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NeighbourLine {
-    /// This start of their node.
+    /// The id of this run of the peer's node.
     pub instance: String,
-    /// Where they say to be reached, the latest last.
+    /// The announced addresses, most recent last.
     pub addresses: Vec<String>,
-    /// How long ago the last beacon came.
+    /// Time since its last beacon.
     pub heard_ms_ago: u64,
-    /// Whether they are linked now.
+    /// True if it is currently linked.
     pub linked: bool,
 }
 
@@ -65,96 +64,96 @@ pub struct NeighbourLine {
 pub struct LinkLine {
     /// The peer's address; `Tor` for a link over an onion service.
     pub address: String,
-    /// This start of their node.
+    /// The id of this run of the peer's node.
     pub instance: String,
-    /// Whether this node has dialled; otherwise the peer has.
+    /// True for an outbound link, false for an inbound one.
     pub dialled: bool,
-    /// How long it has been up.
+    /// The link's uptime.
     pub up_ms: u64,
 }
 
 /// The last dial to an address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DialLine {
-    /// Where.
+    /// The dialled address.
     pub address: String,
-    /// What came of it.
+    /// The result.
     pub outcome: DialOutcome,
-    /// How long ago it ended.
+    /// Time since the dial ended.
     pub ms_ago: u64,
-    /// Dials without a link in a row.
+    /// Consecutive dials that did not produce a link.
     pub failed: u32,
 }
 
-/// What came of a dial.
+/// The result of a dial.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum DialOutcome {
-    /// A link.
+    /// A link was established.
     Linked,
-    /// A connection, but no link.
+    /// The connection succeeded, but no link was established.
     Answered,
-    /// Nothing listens there.
+    /// The connection was refused.
     Refused,
     /// No answer.
     TimedOut,
-    /// The network or the system knows no way there.
+    /// There is no route to the address.
     NoRoute,
-    /// The system forbids it.
+    /// The OS denied the connection.
     Forbidden,
-    /// Something else, or something that this version has no word for.
+    /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// Somebody's clock beside this node's.
+/// The clock offset of a contact or relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClockLine {
     /// A contact's name, or a relay's address.
     pub whose: String,
-    /// Whether it is a relay's.
+    /// True for a relay.
     pub relay: bool,
     /// Theirs minus ours, in milliseconds.
     pub offset_ms: i64,
 }
 
-/// Why a relay is not reached, or not used where its state is `not_private` or `safety`.
+/// The reason a relay is unreachable or, in state `not_private` or `safety`, unused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Unreached {
-    /// Its machine answers, but nothing listens on the port.
+    /// The host responds, but nothing listens on the port.
     Refused,
     /// No answer.
     TimedOut,
-    /// The network or the system knows no way there.
+    /// There is no route to the address.
     NoRoute,
-    /// Its name cannot be looked up.
+    /// Its name cannot be resolved.
     NoAddress,
-    /// It is an onion service, and with Safety off Tor is used for one's own relays alone.
+    /// It is an onion service, and with Safety off Tor is used only for the user's own relays.
     NotDialled,
-    /// It is reached through Tor alone, and there is no Tor that works.
+    /// It is reachable only through Tor, and Tor is unavailable.
     NoTor,
-    /// Its certificate does not hold by this machine's clock, and that is wrong.
+    /// Its certificate appears invalid because this host's clock is wrong.
     Clock,
-    /// Its certificate has run out.
+    /// Its certificate has expired.
     Expired,
-    /// Its certificate does not hold yet.
+    /// Its certificate is not yet valid.
     NotYetValid,
     /// Its certificate is for other names.
     OtherName,
-    /// No authority that this machine trusts stands for its certificate.
+    /// Its certificate was not issued by a CA that this host trusts.
     UnknownIssuer,
-    /// Whoever answers speaks no TLS.
+    /// The server does not speak TLS.
     NoTls,
-    /// Its TLS is older than 1.3, or has no HTTP/2 in it.
+    /// The server lacks TLS 1.3 or HTTP/2.
     OtherTls,
-    /// The settings name it with `http:`: it was not dialled.
+    /// It is configured with `http:` and was not dialled.
     InTheClear,
-    /// This machine trusts no authority at all, so that no certificate can be judged.
+    /// This host has no trusted CAs, so no certificate can be verified.
     NoAuthorities,
-    /// Something else, or something that this version has no word for.
+    /// Any other result, including one unknown to this version.
     #[serde(other)]
     Other,
 }

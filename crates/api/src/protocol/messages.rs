@@ -1,58 +1,58 @@
-//! Messages as programs get them.
+//! Messages as presented to clients.
 
 use serde::{Deserialize, Serialize};
 
-/// What was said last with somebody.
+/// A conversation and its latest message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChatLine {
-    /// With whom; not necessarily a contact.
+    /// The other party; not necessarily a contact.
     pub identity: String,
-    /// The message with them that was stored last; of a text the first 200 characters.
+    /// The most recently stored message. Text is truncated to 200 characters.
     pub last: MessageLine,
 }
 
 /// A message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MessageLine {
-    /// Its number, for ever; what is stored later has a higher one. It does not say where a
-    /// message stands: what comes late stands further up.
+    /// The permanent row number, increasing in storage order. It is not the position in the
+    /// conversation, where a late message is placed further up.
     pub row: u64,
-    /// In a history with `with` and `after`: the row that it stands right under, among those
-    /// of its conversation that were stored before it; 0 for the first. Whoever puts each
-    /// message under that one has the conversation.
+    /// In a history with `with` and `after`: the row directly above this message, among the
+    /// conversation's rows stored before it, or 0 if it is first. Inserting each message below that
+    /// row reconstructs the conversation order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub under: Option<u64>,
     /// Its id.
     pub message_id: String,
     /// `in` or `out`.
     pub direction: String,
-    /// With whom.
+    /// The other party.
     pub identity: String,
-    /// What the user calls them.
+    /// The other party's local name.
     pub name: String,
-    /// Whether it asks to be a contact.
+    /// True for a contact request.
     #[serde(default, skip_serializing_if = "is_false")]
     pub request: bool,
     /// The text; absent when it needs a newer version of this program.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// When it was written, by the writer's clock.
+    /// The send time on the sender's clock.
     pub sent_at: u64,
-    /// When it was stored here.
+    /// The time it was stored locally.
     pub stored_at: u64,
-    /// Whether people have to see both times: it was long on its way, or a clock is wrong.
+    /// True if both times should be shown, because delivery was slow or a clock is wrong.
     #[serde(default, skip_serializing_if = "is_false")]
     pub late: bool,
     /// The state of an outgoing message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub state: Option<String>,
-    /// With state `handed`: how many peers have stored it.
+    /// For state `handed`, the number of peers that have stored the message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub peers: Option<u32>,
-    /// Whether the user has seen an incoming message.
+    /// For an incoming message, true if the user has read it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub read: Option<bool>,
-    /// What the state rests on, oldest first; only in the answer to `message`.
+    /// The evidence for the state, oldest first. Present only in the response to `message`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<EvidenceLine>,
 }
@@ -67,13 +67,13 @@ const fn is_false(value: &bool) -> bool {
 pub struct EvidenceLine {
     /// `handed`, `at_relay`, `no_room`, `delivered`, `read`, `cancelled` or `gave_up`.
     pub kind: String,
-    /// When.
+    /// The time of the event.
     pub at: u64,
-    /// Who said so: an identity, with `at_relay` and `no_room` the relay's key.
+    /// The source: an identity, or the relay's key for `at_relay` and `no_room`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
-    /// With `handed` what the user calls that peer, with `at_relay` where that relay of
-    /// the user's own is; absent where that is not known.
+    /// The peer's local name for `handed`, or the address of the user's own relay for `at_relay`;
+    /// absent if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }

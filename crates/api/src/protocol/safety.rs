@@ -1,65 +1,66 @@
-//! How it stands with Safety, for people and programs.
+//! The state of Safety, as reported to clients.
 
 use serde::{Deserialize, Serialize};
 
-/// The answer to `safety` and to whatever changes it; also an event, at each change.
+/// The response to `safety` and to requests that change it. Also emitted as an event on every
+/// change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Safety {
-    /// Whether it holds: nothing but Tor leads out of the trusted networks, and every
-    /// connection that did is closed.
+    /// True if Safety is in effect: only Tor traffic leaves the trusted networks, and every other
+    /// connection that did has been closed.
     pub on: bool,
-    /// It is being switched on or off, and `on` is how it still is.
+    /// True while Safety is being switched. `on` still has the old value.
     #[serde(default)]
     pub switching: bool,
-    /// How it stands with Tor.
+    /// The state of Tor.
     #[serde(default)]
     pub tor: TorLine,
-    /// How connections leave: own relays, then whoever is linked.
+    /// The route of each connection: own relays first, then linked peers.
     #[serde(default)]
     pub ways: Vec<WayLine>,
-    /// The networks that this machine is on.
+    /// The networks this host is attached to.
     #[serde(default)]
     pub networks: Vec<NetworkLine>,
-    /// Whether contacts can link with this node through Tor.
+    /// The state of the onion service, through which contacts link over Tor.
     #[serde(default)]
     pub onion_service: OnionServiceState,
-    /// What went wrong last, one line; absent when nothing did since the start.
+    /// The most recent error, as one line; absent if there was none since startup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
 }
 
-/// How it stands with Tor. Which fields are there goes with `state`.
+/// The state of Tor. The fields that are present depend on `state`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TorLine {
     /// The state.
     pub state: TorState,
-    /// With `starting`: how far it has come, 0 to 99.
+    /// For `starting`: bootstrap progress, 0 to 99.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub percent: Option<u8>,
-    /// With `working`: whose it is.
+    /// For `working`: which Tor instance is in use.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub which: Option<WhichTor>,
-    /// Where a running Tor takes connections, or where one was looked for.
+    /// The SOCKS address of a running Tor, or the address that was probed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub socks: Option<String>,
-    /// With a running Tor: whether it lets this node ask for more than connections.
-    /// Without that there are no links over Tor.
+    /// For a running Tor: true if this node has access to its control port, which links over Tor
+    /// require.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub control: Option<bool>,
-    /// With `starting`: why it does not get on; absent while it does.
+    /// For `starting`: the reason bootstrap is stalled; absent while it progresses.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held_up: Option<HeldUp>,
-    /// With `held_up` `clock`: how far this machine's clock is ahead, in seconds; absent
-    /// where Tor does not say it.
+    /// For `held_up` `clock`: seconds by which this host's clock is ahead; absent if Tor does not
+    /// report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_ahead_s: Option<i64>,
-    /// With `held_up` `transport`: what bridges need, such as `obfs4`.
+    /// For `held_up` `transport`: the pluggable transport that the bridges need, such as `obfs4`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub transport: Option<String>,
-    /// With `missing`: why there is none.
+    /// For `missing`: the reason Tor is unavailable.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub missing: Option<MissingTor>,
-    /// Tor's last word on it, one line, or what is wrong in the settings.
+    /// Tor's last relevant message, as one line, or the error in the settings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub said: Option<String>,
 }
@@ -69,154 +70,153 @@ pub struct TorLine {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum TorState {
-    /// Nothing needs it.
+    /// Tor is not needed.
     #[default]
     Off,
-    /// It is being found out which one there is.
+    /// Searching for an available Tor.
     Looking,
-    /// It is starting.
+    /// Bootstrapping.
     Starting,
-    /// It carries connections.
+    /// Ready to carry connections.
     Working,
-    /// There is none.
+    /// No Tor is available.
     Missing,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// Whose Tor it is.
+/// The Tor instance in use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum WhichTor {
-    /// One that this node started.
+    /// A private Tor started by this node.
     Private,
-    /// One that was there.
+    /// An external Tor that was already running.
     Running,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// Why a Tor that is starting does not get on.
+/// The reason Tor's bootstrap is stalled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum HeldUp {
-    /// This machine's clock is wrong.
+    /// This host's clock is wrong.
     Clock,
-    /// This machine is on no network.
+    /// This host has no network.
     NoNetwork,
-    /// No relay of Tor is reached: this network may block Tor.
+    /// No Tor relay is reachable. The network may block Tor.
     Blocked,
-    /// The program is missing or fails that bridges need.
+    /// The pluggable transport that the bridges need is missing or failing.
     Transport,
-    /// Nothing was reached yet through the one at `socks`, which does not say whether it
-    /// works.
+    /// No connection has succeeded yet through the Tor at `socks`, which does not report its
+    /// status.
     Unproved,
-    /// It stands still, and `said` is all that is known.
+    /// Stalled for an unknown reason; see `said`.
     Stalled,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// Why there is no Tor.
+/// The reason Tor is unavailable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum MissingTor {
-    /// The program is not installed, and none runs.
+    /// Tor is neither installed nor running.
     NotInstalled,
-    /// What answers at `socks` is something else.
+    /// The service at `socks` is not Tor.
     NotTor,
-    /// Nothing answers at `socks`, which the settings name.
+    /// Nothing responds at the configured `socks` address.
     NotRunning,
-    /// The program is there and does not start.
+    /// Tor is installed but fails to start.
     DoesNotStart,
-    /// Another program works in its folder.
+    /// Another process is using its data directory.
     FolderInUse,
-    /// `said` is what is wrong in the settings.
+    /// The settings are invalid; `said` has the error.
     Settings,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// How one connection leaves this machine, or would.
+/// The actual or prospective route of one connection.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WayLine {
-    /// With what.
+    /// The kind of remote party.
     pub what: WayTo,
-    /// Where a relay is as the settings have it, what the user calls a contact, or the
-    /// beginning of a stranger's identity.
+    /// A relay's configured address, a contact's local name, or a prefix of a stranger's identity.
     pub name: String,
-    /// The way.
+    /// The route.
     pub way: Way,
-    /// Whether it is connected now.
+    /// True if currently connected.
     pub up: bool,
 }
 
-/// With what a connection is.
+/// The kind of remote party of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum WayTo {
-    /// An own relay.
+    /// One of the user's own relays.
     Relay,
     /// A contact.
     Contact,
     /// A stranger.
     Neighbour,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// The ways that connections take.
+/// The route of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Way {
-    /// Through Tor to an onion service: neither side sees where the other is.
+    /// Through Tor to an onion service. Neither side learns the other's location.
     Onion,
-    /// Through Tor and out of it again: the other side does not see where this one is.
+    /// Through a Tor exit. The remote side does not learn this host's location.
     Tor,
-    /// Over the local network, or inside of this machine.
+    /// Over the local network or loopback.
     Network,
-    /// Over the open internet: the other side sees where this one is.
+    /// Directly over the internet. The remote side sees this host's address.
     Direct,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }
 
-/// A network that this machine is on.
+/// A network this host is attached to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NetworkLine {
     /// The interface.
     pub interface: String,
-    /// What the network is known by: the address of its router, or its range. Empty while
-    /// that is not known; it cannot be trusted then.
+    /// The network's identifier: its router's address or its address range. Empty while unknown, in
+    /// which case the network cannot be trusted.
     pub identity: String,
-    /// Whether the user trusts it: with Safety on nobody is looked for on any other.
+    /// True if the user trusts it. With Safety on, discovery runs only on trusted networks.
     pub trusted: bool,
 }
 
-/// How it stands with the onion service of this node.
+/// The state of this node's onion service.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum OnionServiceState {
-    /// There is none.
+    /// No onion service is running.
     #[default]
     None,
-    /// It is being made known.
+    /// The service is being published.
     Announcing,
     /// Contacts can link with it.
     Up,
-    /// Something that this version has no word for.
+    /// A state unknown to this version.
     #[serde(other)]
     Other,
 }

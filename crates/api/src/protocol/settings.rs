@@ -1,4 +1,4 @@
-//! What `settings.toml` says, for programs that let people change it.
+//! The contents of `settings.toml`, for clients that edit them.
 
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -6,59 +6,59 @@ use serde_json::Value;
 
 use super::Visible;
 
-/// The settings as the file has them; what it leaves out is there with its default.
+/// The settings from the file, with defaults filled in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettingsLine {
-    /// The port for links; absent: 45454, or any free one.
+    /// The port for links. If absent, 45454 or any free port.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tcp_port: Option<u16>,
-    /// The interfaces to use; absent: all but tunnels, containers and bridges.
+    /// The interfaces to use. If absent, all except tunnels, containers and bridges.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub interfaces: Option<Vec<String>>,
-    /// The interfaces that this machine has now, whether they are used or not.
+    /// All current interfaces of this host, used or not.
     pub interfaces_here: Vec<String>,
-    /// Whether others are found by beacons.
+    /// True if beacon discovery is enabled.
     pub beacons: bool,
-    /// Whether others are found by mDNS.
+    /// True if mDNS discovery is enabled.
     pub mdns: bool,
-    /// Nodes to link with besides those that are found, `host:port`.
+    /// Static peers to link with in addition to discovered ones, as `host:port`.
     pub peers: Vec<String>,
-    /// Who may see this node.
+    /// The node's visibility.
     pub visibility: Visible,
-    /// Whether this node carries envelopes of others.
+    /// True if this node stores and forwards envelopes for others.
     pub carry: bool,
-    /// Whether senders are told that their message was read.
+    /// True if read receipts are sent.
     pub read_receipts: bool,
-    /// Whether strangers who ask are told that it came.
+    /// True if contact requests from strangers are acknowledged.
     pub request_receipts: bool,
-    /// Whether all that leaves the local network goes through Tor.
+    /// True if all traffic that leaves the local network goes through Tor.
     pub safety_mode: bool,
-    /// Tor's SOCKS port, `host:port`; absent: a running Tor is looked for.
+    /// Tor's SOCKS port, as `host:port`. If absent, a running Tor is detected automatically.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tor_socks: Option<String>,
-    /// Bridges, ways into Tor for networks that block it, as Tor's `Bridge` takes them.
+    /// Bridges for networks that block Tor, in the syntax of Tor's `Bridge` option.
     #[serde(default)]
     pub bridges: Vec<String>,
-    /// The relays of one's own, in their order; `status` says how it stands with each.
+    /// The user's own relays, in order. `status` reports the state of each.
     pub relays: Vec<RelaySetting>,
-    /// Whether the file says something that holds only from the next start on.
+    /// True if the file contains changes that take effect only after a restart.
     pub restart: bool,
 }
 
-/// A relay as the settings have it.
+/// A configured relay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RelaySetting {
-    /// Where it is.
+    /// Its URL.
     pub url: String,
-    /// Its key; absent until it has shown one.
+    /// Its key; absent until the relay has presented one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
-    /// Whether others may listen on the way to it.
+    /// True if a connection that is open to eavesdropping is allowed.
     pub insecure: bool,
 }
 
-/// A value for a setting. None has a fraction, and a number with one need not be the
-/// same when it was written and read again.
+/// Deserialises a setting's value, rejecting floats. No setting is a float, and floats may not
+/// survive a round trip.
 pub(super) fn without_fractions<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Value, D::Error> {

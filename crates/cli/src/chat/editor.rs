@@ -1,32 +1,33 @@
-//! The line being typed: keys of a terminal change it, and earlier ones come back.
+//! A line editor with history.
 
 use std::mem::take;
 
 use tui_input::{Input, InputRequest};
 
-/// Bytes of a line. More than fit in a message, so that no text is sent that was cut here.
+/// Maximum line length in bytes. It exceeds the message limit, so that a text truncated here is
+/// never sent.
 const LINE_BYTES_MAX: usize = 64 * 1024;
-/// Bytes of an escape sequence that are looked at.
+/// Maximum number of bytes kept of an escape sequence.
 const SEQUENCE_BYTES_MAX: usize = 16;
-/// Lines that can be fetched again. They are in memory alone.
+/// Maximum number of history lines. History is kept only in memory.
 const EARLIER_MAX: usize = 100;
 
-/// What keys lead to.
+/// The result of a key press.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Action {
     /// The line is complete.
     Enter(String),
-    /// Ctrl-C with something in the line: it is among the earlier ones now.
+    /// Ctrl-C on a non-empty line, which is moved to the history.
     Dropped,
-    /// So many bytes at once do not fit into the line, which is as it was.
+    /// A paste of this many bytes does not fit. The line is unchanged.
     TooLong(usize),
-    /// The line is full: what was typed just now is not in it.
+    /// The line is full, and the latest input was discarded.
     Full,
     /// Ctrl-C or Ctrl-D on an empty line.
     Quit,
 }
 
-/// The line, and what has come of an unfinished character, key or paste.
+/// The current line and the parser state for an incomplete character, key or paste.
 #[derive(Debug, Default)]
 pub(super) struct Editor {
     line: Input,
@@ -42,13 +43,13 @@ enum Escape {
     None,
     /// After ESC.
     Begun,
-    /// After ESC and `O`: one byte more.
+    /// After ESC and `O`: one more byte follows.
     OneMore,
     /// After ESC and `[`.
     Sequence(Vec<u8>),
 }
 
-/// What is being pasted, as far as it fits.
+/// A bracketed paste in progress, up to the line limit.
 #[derive(Debug, Default)]
 struct Paste {
     text: String,
@@ -56,26 +57,26 @@ struct Paste {
 }
 
 impl Editor {
-    /// What stands before the cursor, and behind it.
+    /// Returns the text before and after the cursor.
     pub(super) fn text(&self) -> (&str, &str) {
         self.line.value().split_at(self.at())
     }
 
-    /// Makes a line that was entered the current one again. Where there is another one by now,
-    /// it is still among the earlier ones.
+    /// Restores an entered line. If the line is no longer empty, the text stays only in the
+    /// history.
     pub(super) fn put_back(&mut self, text: String) {
         if self.line.value().is_empty() {
             self.line = take(&mut self.line).with_value(text);
         }
     }
 
-    /// Bytes from the terminal.
+    /// Processes bytes from the terminal.
     pub(super) fn feed(&mut self, bytes: &[u8]) -> Vec<Action> {
         let mut actions = Vec::new();
         let mut rest = bytes;
         while let Some((&byte, others)) = rest.split_first() {
-            // What a terminal pastes without a mark comes as many letters: at once they are
-            // soon in their place.
+            // An unbracketed paste arrives as many characters. Inserting them as one run is much
+            // faster.
             let letters = |byte: &&u8| matches!(byte, 0x20..0x7f);
             let together =
                 if self.is_typing() { rest.iter().take_while(letters).count() } else { 0 };
@@ -91,12 +92,12 @@ impl Editor {
         actions
     }
 
-    /// Whether a letter is a letter, and no part of something else.
+    /// True if no escape sequence, multi-byte character or paste is in progress.
     fn is_typing(&self) -> bool {
         self.escape == Escape::None && self.character.is_empty() && self.paste.is_none()
     }
 
-    /// The cursor's place in bytes.
+    /// Returns the cursor position in bytes.
     fn at(&self) -> usize {
         let text = self.line.value();
         text.char_indices().nth(self.line.cursor()).map_or(text.len(), |(at, _)| at)
@@ -109,7 +110,7 @@ impl Editor {
                 b'[' => self.escape = Escape::Sequence(Vec::new()),
                 b'O' => self.escape = Escape::OneMore,
                 0x1b => self.escape = Escape::Begun,
-                // Alt-Enter is a new line in the text.
+                // Alt-Enter inserts a line break.
                 b'\r' | b'\n' => return self.push('\n'),
                 b'b' => self.edit(InputRequest::GoToPrevWord),
                 b'f' => self.edit(InputRequest::GoToNextWord),
@@ -132,11 +133,11 @@ impl Editor {
         None
     }
 
-    /// A key that sends several bytes: numbers, and the letter that ends them.
+    /// Handles a CSI sequence, given its parameters and final byte.
     fn sequence(&mut self, numbers: &[u8], last: u8) -> Option<Action> {
         let mut numbers = numbers.split(|&byte| byte == b';');
         let key = numbers.next().unwrap_or_default();
-        // Alt and Ctrl are bits of the number less one.
+        // Alt and Ctrl are bits of the modifier parameter minus one.
         let held = numbers.next().and_then(|held| core::str::from_utf8(held).ok()?.parse().ok());
         let by_word = held.is_some_and(|held: u8| held.wrapping_sub(1) & 0b110 != 0);
         match (key, last) {
@@ -151,7 +152,7 @@ impl Editor {
         None
     }
 
-    /// An arrow, Home or End.
+    /// Handles an arrow key, Home or End.
     fn moved(&mut self, key: u8, by_word: bool) {
         match key {
             b'A' => self.fetch(Earlier::before),
@@ -176,7 +177,7 @@ impl Editor {
             b'\r' | b'\n' if self.paste.is_some() => return self.push('\n'),
             b'\t' => return self.push(' '),
             0x20..0x7f => return self.push(char::from(byte)),
-            // Other keys are none in a text that is pasted.
+            // Other control keys are ignored inside a paste.
             _ if self.paste.is_some() => {}
             b'\r' | b'\n' => return Some(Action::Enter(self.finished())),
             0x03 if self.line.value().is_empty() => return Some(Action::Quit),
@@ -185,7 +186,7 @@ impl Editor {
                 return Some(Action::Dropped);
             }
             0x04 if self.line.value().is_empty() => return Some(Action::Quit),
-            // Ctrl-A and so on, as shells have them.
+            // Readline key bindings.
             0x01 => self.edit(InputRequest::GoToStart),
             0x02 => self.edit(InputRequest::GoToPrevChar),
             0x04 => self.edit(InputRequest::DeleteNextChar),
@@ -209,7 +210,7 @@ impl Editor {
             Ok(text) => {
                 let character = text.chars().next();
                 self.character.clear();
-                // Controls of the second block do nothing.
+                // Ignore C1 control characters.
                 return self.push(character.filter(|c| !c.is_control())?);
             }
             Err(error) if error.error_len().is_none() => {}
@@ -230,7 +231,7 @@ impl Editor {
         self.insert(character.encode_utf8(&mut [0; 4]))
     }
 
-    /// Puts a text where the cursor is, as far as there is room.
+    /// Inserts as much of a text at the cursor as fits.
     fn insert(&mut self, text: &str) -> Option<Action> {
         let room = LINE_BYTES_MAX.saturating_sub(self.line.value().len());
         let fits = &text[..text.floor_char_boundary(room)];
@@ -241,7 +242,7 @@ impl Editor {
         (fits.len() < text.len()).then_some(Action::Full)
     }
 
-    /// Puts what was pasted into the line, all of it or nothing.
+    /// Inserts the completed paste, entirely or not at all.
     fn pasted(&mut self) -> Option<Action> {
         let paste = self.paste.take()?;
         if self.line.value().len() + paste.bytes > LINE_BYTES_MAX {
@@ -254,7 +255,7 @@ impl Editor {
         let _changed = self.line.handle(request);
     }
 
-    /// Takes the line out, and keeps it among the earlier ones.
+    /// Takes the current line and adds it to the history.
     fn finished(&mut self) -> String {
         let text = self.line.value().to_owned();
         self.line = take(&mut self.line).with_value(String::new());
@@ -262,7 +263,7 @@ impl Editor {
         text
     }
 
-    /// Puts an earlier line into the place of this one.
+    /// Replaces the current line with one from the history.
     fn fetch(&mut self, which: impl FnOnce(&mut Earlier, &str) -> Option<String>) {
         if let Some(text) = which(&mut self.earlier, self.line.value()) {
             self.line = take(&mut self.line).with_value(text);
@@ -270,11 +271,11 @@ impl Editor {
     }
 }
 
-/// Lines that were entered, the latest last.
+/// The history of entered lines, oldest first.
 #[derive(Debug, Default)]
 struct Earlier {
     lines: Vec<String>,
-    /// Which one is shown, and what was typed before.
+    /// The index of the recalled line, and the text typed before recalling it.
     shown: Option<(usize, String)>,
 }
 
@@ -379,7 +380,7 @@ mod tests {
             (format!("one\rtwo\rthr{up}{up}{down}"), "two"),
             (format!("one\rtwo\rthr{up}{up}{down}{down}ee"), "three"),
             ("one\r\x10 more".to_owned(), "one more"),
-            // What Ctrl-C has taken away is not gone.
+            // A line cleared by Ctrl-C can be recalled.
             (format!("one\x03{up}"), "one"),
             (format!("{up}{down}a{down}"), "a"),
         ] {

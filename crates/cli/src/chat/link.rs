@@ -1,7 +1,7 @@
-//! The node that a conversation goes through.
+//! The chat's connection to a node.
 //!
-//! It may be that of another program, a second chat or the window, and end with it. The
-//! conversation goes on then: with the next node, or with one of its own.
+//! The node may belong to another process, such as a second chat or the desktop app, and exit with
+//! it. The conversation then continues with the next node, or with an embedded one.
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -21,20 +21,20 @@ use crate::output::warn;
 use crate::passphrase;
 use crate::system::stop_signal;
 
-/// Whoever starts torTalk anew comes first: a service that is restarted would not start
-/// beside a node of ours.
+/// Grace period for another process to start a node. A restarting service could not start next to
+/// an embedded node.
 const OTHERS_FIRST: Duration = Duration::from_secs(1);
-/// How often it is looked whether another node is there.
+/// Polling interval for another node.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
-/// The same where that may take days.
+/// Polling interval for waits that may last days.
 const LOOK_SOMETIMES: Duration = Duration::from_millis(500);
 
 pub(super) struct Link<'c> {
     context: &'c Context,
     node: Option<Node>,
-    /// While there is none.
+    /// The reconnection task, while there is no node.
     opening: Option<JoinHandle<Result<Node, SessionError>>>,
-    /// Whether an own node that others use goes on when this chat is over.
+    /// True if an embedded node that other clients use should outlive this chat.
     pub(super) stays: bool,
 }
 
@@ -43,18 +43,18 @@ struct Node {
     events: EventStream,
 }
 
-/// What comes from the node, or becomes of it.
+/// A node event or a change in the connection.
 pub(super) enum News {
     Event(EventLine),
-    /// There is a node again. What happened meanwhile was not told.
+    /// A node is available again. Events in between were lost.
     Back,
-    /// There is none, and a passphrase would be needed to start one.
+    /// No node is running, and starting one needs a passphrase.
     Locked,
 }
 
-/// Why a request was not answered.
+/// The reason that a request failed.
 pub(super) enum Trouble {
-    /// There is no node at the moment: [`Link::next`] tells when there is.
+    /// No node is available. [`Link::next`] reports when one is.
     Gone,
     Failed(Failure),
 }
@@ -66,14 +66,14 @@ impl From<Failure> for Trouble {
 }
 
 impl<'c> Link<'c> {
-    /// Finds the node that runs, or starts one.
+    /// Connects to the running node, or starts one.
     pub(super) async fn open(context: &'c Context) -> Result<Self, Failure> {
         let session = Session::open(&context.dir, Reach::Network, context.asking()).await?;
         let events = session.events().await?;
         Ok(Self { context, node: Some(Node { session, events }), opening: None, stays: false })
     }
 
-    /// Whether the node is another program's, and stays when this one ends.
+    /// True if another process runs the node, which then outlives this one.
     pub(super) fn is_running(&self) -> bool {
         self.node.as_ref().is_some_and(|node| node.session.is_running())
     }
@@ -87,7 +87,7 @@ impl<'c> Link<'c> {
         })
     }
 
-    /// Adds who has a message with them. Without an answer it is shown without names.
+    /// Adds the carriers to a message. If the request fails, it is shown without their names.
     pub(super) async fn name_carriers(&self, message: &mut MessageLine) {
         if let Some(request) = carriers_of(message)
             && let Ok(Response::Message { message: whole }) = self.request(request).await
@@ -96,7 +96,7 @@ impl<'c> Link<'c> {
         }
     }
 
-    /// What happens next. Nothing is lost when the future is dropped.
+    /// Waits for the next event. Cancel safe.
     pub(super) async fn next(&mut self) -> Result<News, Failure> {
         if let Some(node) = &mut self.node {
             match node.events.next().await {
@@ -109,7 +109,7 @@ impl<'c> Link<'c> {
         }
         let context = self.context;
         let opening = self.opening.get_or_insert_with(|| {
-            // Standard input, or another pipe, has been read to the end of the passphrase.
+            // Only a regular file can be reread: stdin or another pipe has already been consumed.
             let file = context.passphrase_file.as_deref().filter(|file| file.is_file());
             let known = file.and_then(|file| passphrase::read(file).ok());
             let known = known.into_iter().flat_map(|(one, other)| [Some(one), other]).flatten();
@@ -133,19 +133,19 @@ impl<'c> Link<'c> {
         }
     }
 
-    /// Ends the node if it is this process's own, and nobody depends on it.
+    /// Stops the node if it is embedded and no other client depends on it.
     pub(super) async fn close(self) -> Result<(), Failure> {
         let (dir, stays) = (&self.context.dir, self.stays);
         let mut node = self.node;
         if let Some(opening) = self.opening {
             opening.abort();
-            // It may have been done already.
+            // The task may already have finished.
             node = opening.await.ok().and_then(Result::ok);
         }
         match node {
             Some(Node { session, events }) => {
                 drop(events);
-                // Without one the others start a node of their own.
+                // Without a passphrase, the other clients can start their own node.
                 if stays && session.listeners() > 0 && needs_passphrase(dir).unwrap_or(false) {
                     wait_for_others(&session).await?;
                 }
@@ -156,7 +156,7 @@ impl<'c> Link<'c> {
     }
 }
 
-/// Waits until no other program uses our node, or somebody wants an end.
+/// Waits until no other client uses the embedded node, or a stop signal arrives.
 async fn wait_for_others(session: &Session) -> Result<(), Failure> {
     let stop = stop_signal()?;
     tokio::pin!(stop);
@@ -173,7 +173,7 @@ async fn wait_for_others(session: &Session) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The next node of another program, or one of our own.
+/// Connects to another process's node, or else starts an embedded one.
 async fn open(dir: PathBuf, known: Vec<Passphrase>) -> Result<Node, SessionError> {
     match another(dir.clone(), Some(Instant::now() + OTHERS_FIRST)).await {
         Err(SessionError::Client(ClientError::NotRunning)) => {}
@@ -184,7 +184,7 @@ async fn open(dir: PathBuf, known: Vec<Passphrase>) -> Result<Node, SessionError
     Ok(Node { session, events })
 }
 
-/// The next node of another program, waited for until then or for ever.
+/// Waits for another process's node, until the deadline or indefinitely.
 async fn another(dir: PathBuf, until: Option<Instant>) -> Result<Node, SessionError> {
     loop {
         let connecting = async {
@@ -193,7 +193,7 @@ async fn another(dir: PathBuf, until: Option<Instant>) -> Result<Node, SessionEr
             Ok(Node { session, events })
         };
         match connecting.await {
-            // The one that ends may still have taken the connection.
+            // The exiting node may still have accepted the connection.
             Err(SessionError::Client(ClientError::NotRunning | ClientError::Broken(_))) => {}
             found => return found,
         }

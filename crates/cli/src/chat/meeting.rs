@@ -1,4 +1,4 @@
-//! Whom a chat is with, who may be no contact yet.
+//! Resolves the chat's recipient, who may not be a contact yet.
 
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 
@@ -8,13 +8,13 @@ use crate::exit::Failure;
 use crate::near::{SEEN_WITHIN, once_near};
 use crate::text;
 
-/// Finds whom somebody wants to talk with. Who is named by address or digits and is no
-/// contact yet becomes one, and is asked to accept us.
+/// Resolves the recipient. A non-contact given by invite or digits is added and sent a contact
+/// request.
 pub(super) async fn meet(link: &Link<'_>, who: &str) -> Result<ContactLine, Trouble> {
     let ask = || link.request(Request::Contact { who: who.to_owned() });
     let is_unknown = |trouble: &Trouble| is(trouble, "unknown_who");
     let answer = match once_near(who, SEEN_WITHIN, is_unknown, ask).await {
-        // By a name only contacts are found, so this is an address, or digits.
+        // Names only match contacts, so this is an invite or digits.
         Err(trouble) if is(&trouble, "not_a_contact") => {
             let (address, name, text) = (who.to_owned(), String::new(), String::new());
             link.request(Request::Add { address, name, text }).await?
@@ -32,7 +32,7 @@ fn is(trouble: &Trouble, kind: &str) -> bool {
 }
 
 impl Chat<'_, '_> {
-    /// Says whether the other one is there, or what it takes before they read anything.
+    /// Shows the contact's presence, and a note if they have not accepted us yet.
     pub(super) fn say_how_they_are(&mut self) -> Result<(), Failure> {
         let name = text::one_line(&self.contact.name);
         let here = if self.contact.linked { "is online" } else { "is offline" };
@@ -45,7 +45,7 @@ impl Chat<'_, '_> {
         self.paper.notice(&line)
     }
 
-    /// The contact has changed.
+    /// Handles an update of the contact.
     pub(super) fn changed(&mut self, contact: ContactLine) -> Result<(), Failure> {
         let accepts = contact.has_card && !self.contact.has_card;
         self.contact = contact;

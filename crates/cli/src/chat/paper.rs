@@ -1,4 +1,4 @@
-//! Where a conversation is shown: a terminal, or lines for people or programs.
+//! The chat's output: an interactive terminal, plain lines or JSON.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -13,12 +13,12 @@ use crate::output::{Output, Style};
 use crate::text;
 
 const DAY_MS: u64 = 86_400_000;
-/// Columns of a text that is named again when its message has come further.
+/// Maximum width of a text when it is quoted in a state update.
 const AGAIN_COLUMNS: usize = 40;
 
 pub(super) struct Paper {
     out: Output,
-    /// On a terminal.
+    /// Set when drawing on a terminal.
     screen: Option<Screen>,
 }
 
@@ -31,12 +31,12 @@ impl Paper {
         self.out.is_json()
     }
 
-    /// From now on everything has its place on a terminal of this size.
+    /// Switches to drawing on a terminal of this size.
     pub(super) fn enter(&mut self, columns: usize, rows: usize) {
         self.screen = Some(Screen::new(columns, rows));
     }
 
-    /// From now on lines follow each other.
+    /// Switches back to plain line output.
     pub(super) fn leave(&mut self) {
         self.screen = None;
     }
@@ -51,12 +51,12 @@ impl Paper {
         }
     }
 
-    /// For programs alone.
+    /// Writes a JSON object, in JSON mode only.
     pub(super) fn object(&self, value: &impl Serialize) -> Result<(), Failure> {
         self.out.object(value)
     }
 
-    /// Something that nobody has written; programs have events for it.
+    /// Prints a status line. JSON consumers get events instead.
     pub(super) fn notice(&mut self, line: &str) -> Result<(), Failure> {
         if self.out.is_json() {
             return Ok(());
@@ -73,8 +73,8 @@ impl Paper {
         self.print(Some(&message.message_id), lines)
     }
 
-    /// A message that was shown has come further: it is drawn anew in its place, or named
-    /// again where that is not known.
+    /// Shows a message's new state: redraws it in place, or appends a line if its position is
+    /// unknown.
     pub(super) fn further(&mut self, message: &MessageLine) -> Result<(), Failure> {
         let first = message.text.as_deref().and_then(|text| text.lines().next()).unwrap_or("");
         let first = text::cut(&text::one_line(first), AGAIN_COLUMNS);

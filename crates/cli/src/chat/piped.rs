@@ -1,4 +1,4 @@
-//! A conversation line by line: what a pipe or a file says, and what is shown of it.
+//! Non-interactive chat: reads lines from a pipe or file and reports their outcome.
 
 use serde_json::json;
 use tokio::io::BufReader;
@@ -10,31 +10,31 @@ use crate::exit::{Exit, Failure};
 use crate::lines::goes_on;
 use crate::system::stop_signal;
 
-/// Bytes of a line that are kept: more than a message takes, which the node says then.
+/// Maximum bytes kept of a line. It exceeds the message limit, so that the node reports the error.
 const LINE_BYTES_MAX: usize = 2 * TEXT_BYTES_MAX;
-/// Lines that are named one by one at the end.
+/// Maximum number of unsent lines listed individually at the end.
 const NAMED_MAX: usize = 10;
 
-/// Lines that were read, and those that were not sent.
+/// The number of lines read, and those that were not sent.
 #[derive(Debug, Default)]
 pub(super) struct Lines {
     pub(super) read: u64,
     unsent: Vec<u64>,
     more_unsent: u64,
-    /// Why the first of them was not.
+    /// The error for the first unsent line.
     why: Option<Failure>,
 }
 
-/// Why no more lines are read.
+/// The reason that reading stopped.
 enum Ended {
-    /// That was the last.
+    /// The input has ended.
     Here,
-    /// Somebody wants this process to end.
+    /// A stop signal arrived.
     Stopped,
 }
 
 impl Chat<'_, '_> {
-    /// Lines in, lines out. Each is sent, or named with what is wrong with it.
+    /// Runs the chat on piped input. Each line is either sent or reported with its error.
     pub(super) async fn by_line(&mut self) -> Result<(), Failure> {
         let delivered = match self.read_lines().await? {
             Ended::Here => self.last_lines().await,
@@ -84,20 +84,20 @@ impl Chat<'_, '_> {
                 () = &mut stop => return Ok(Ended::Stopped),
             };
             if let Err((from, failure)) = done {
-                // What waits for a node was read before.
+                // Queued texts were read earlier and are unsent too.
                 let from = self.held.first().map_or(from, |held| held.line);
                 return Err(unsent_from(from, failure));
             }
         }
     }
 
-    /// Sends a line; `true` where it says that it is the last.
+    /// Sends a line. Returns `true` if it is the quit command.
     async fn line(&mut self, line: Line) -> Result<bool, Failure> {
         let no_text =
             || Failure::new(Exit::Data, "the input is not valid UTF-8: convert it to UTF-8");
         let text = match line {
             Line::TooLong(bytes) => Err(Failure::new(Exit::Data, too_long(bytes))),
-            // Its other lines would be text, with a NUL behind each letter.
+            // A UTF-16 file: its other lines would pass as text, with a NUL after each letter.
             Line::Whole(bytes)
                 if self.lines.read == 1
                     && matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) =>
@@ -113,7 +113,7 @@ impl Chat<'_, '_> {
                 self.help()?;
                 Taken::Yes
             }
-            // Nobody is here who could be asked, and files have such lines.
+            // There is no user to confirm an unknown command, and files do contain such lines.
             Ok(Meant::Text(text) | Meant::Unknown(text)) => self.say(text).await?,
         };
         if let Taken::No(refused) = taken {
@@ -122,7 +122,7 @@ impl Chat<'_, '_> {
         Ok(false)
     }
 
-    /// Names a line that is not sent, and what is wrong with it.
+    /// Reports an unsent line and its error.
     pub(super) fn refused(&mut self, number: u64, refused: Failure) -> Result<(), Failure> {
         if self.paper.is_for_programs() {
             let error = json!({ "kind": refused.kind, "message": refused.line });
@@ -134,10 +134,10 @@ impl Chat<'_, '_> {
         Ok(())
     }
 
-    /// Waits until what was sent has come to the other side.
+    /// Waits until all sent messages are delivered.
     async fn last_lines(&mut self) -> Result<(), Failure> {
         let all_there = |chat: &Self| chat.own.is_empty() && chat.held.is_empty();
-        // What is held was taken by nobody, which is worse.
+        // Queued texts were never accepted, which is the worse error and is reported instead.
         if self.wait_until(LAST_LINES_FOR, all_there).await? || !self.held.is_empty() {
             return Ok(());
         }
@@ -152,7 +152,7 @@ impl Chat<'_, '_> {
 }
 
 impl Lines {
-    /// Notes a line that was not sent.
+    /// Records an unsent line.
     fn add(&mut self, line: u64, why: Failure) {
         if self.unsent.len() < NAMED_MAX {
             self.unsent.push(line);
@@ -162,7 +162,7 @@ impl Lines {
         self.why.get_or_insert(why);
     }
 
-    /// What is said at the end, if there is anything to say.
+    /// Returns the summary error, if any line was not sent.
     fn failure(&mut self) -> Option<Failure> {
         let why = self.why.take()?;
         let numbers: Vec<String> = self.unsent.iter().map(u64::to_string).collect();
@@ -180,9 +180,9 @@ impl Lines {
     }
 }
 
-/// What ended everything, and which lines it has kept from being sent.
+/// Extends a fatal error with the first line that it prevented from being sent.
 fn unsent_from(line: u64, failure: Failure) -> Failure {
-    // Whoever reads the output has had enough.
+    // The reader has closed stdout.
     if failure.line.is_empty() {
         return failure;
     }
@@ -192,7 +192,7 @@ fn unsent_from(line: u64, failure: Failure) -> Failure {
     }
 }
 
-/// The node's own words for a text that it never gets.
+/// Returns the node's error text for an overlong message, for a text that never reaches it.
 pub(super) fn too_long(bytes: usize) -> String {
     format!("the message is too long ({bytes} bytes, limit {TEXT_BYTES_MAX}): send it in parts")
 }

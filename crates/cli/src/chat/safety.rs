@@ -1,4 +1,4 @@
-//! What Safety keeps from leaving, said while one writes.
+//! Warns in the chat when Safety blocks outgoing traffic.
 
 use tortalk_client::words;
 use tortalk_node::control::protocol::{Request, Response, Safety};
@@ -7,11 +7,11 @@ use super::Chat;
 use super::link::Trouble;
 use crate::exit::Failure;
 
-/// In front of what is typed while Tor does not work.
+/// The prompt prefix while Tor is not working.
 const MARK: &str = "[waiting for Tor] ";
 
 impl Chat<'_, '_> {
-    /// Asks how it stands; an older node cannot say.
+    /// Queries the Safety status. Older nodes do not support this.
     pub(super) async fn look_at_safety(&mut self) -> Result<(), Trouble> {
         match self.link.request(Request::Safety).await {
             Ok(Response::Safety(safety)) => Ok(self.safety(&safety)?),
@@ -21,7 +21,7 @@ impl Chat<'_, '_> {
         }
     }
 
-    /// Says what is new, and marks the line being typed for as long as it is so.
+    /// Reports a change of status, and prefixes the prompt while the warning applies.
     pub(super) fn safety(&mut self, safety: &Safety) -> Result<(), Failure> {
         let kept = words::safety::warning(safety);
         if kept == self.kept {

@@ -1,29 +1,29 @@
-//! What stands on the terminal: messages, and below them the line being typed.
+//! Terminal rendering: the messages, with the input line below them.
 //!
-//! A message whose state changes is drawn again in its place, with everything
-//! below it. That needs to know how many rows everything takes. Where that is
-//! not known, the change is appended instead.
+//! When a message's state changes, it is redrawn in place along with everything below it. This
+//! requires knowing the row count of each entry. If that is unknown, the change is appended
+//! instead.
 
 use unicode_width::UnicodeWidthChar as _;
 
 use crate::text;
 
-/// Entries that can still be drawn again.
+/// Maximum number of entries that can still be redrawn.
 const ENTRIES_MAX: usize = 200;
 const PROMPT: &str = "> ";
-/// The terminal notes where the cursor is, and goes back there.
+/// Escape sequences that save and restore the cursor position.
 const HERE: &str = "\x1b7";
 const BACK: &str = "\x1b8";
 
-/// The screen.
+/// A model of the terminal's contents.
 #[derive(Debug)]
 pub(super) struct Screen {
     columns: usize,
     rows: usize,
     entries: Vec<Entry>,
-    /// What is typed, in front of the cursor and behind it.
+    /// The input before and after the cursor.
     typed: (String, String),
-    /// What stands in front of the line being typed for as long as it is so.
+    /// The prompt prefix, shown while a warning applies.
     mark: &'static str,
 }
 
@@ -38,7 +38,7 @@ impl Screen {
         Self { columns, rows, entries: Vec::new(), typed: (String::new(), String::new()), mark: "" }
     }
 
-    /// Draws lines above the one being typed.
+    /// Draws lines above the input line.
     pub(super) fn print(&mut self, id: Option<&str>, lines: Vec<String>) -> String {
         let drawn = format!("\r\x1b[J{}{}", joined(&lines), self.prompt_line());
         self.entries.push(Entry { id: id.map(str::to_owned), lines });
@@ -48,8 +48,8 @@ impl Screen {
         drawn
     }
 
-    /// Draws the lines of an entry anew, or `appended` where its place is not
-    /// known or not on the screen any more.
+    /// Redraws an entry with new lines. Prints `appended` instead if its position is unknown or has
+    /// scrolled off the screen.
     pub(super) fn replace(&mut self, id: &str, lines: Vec<String>, appended: String) -> String {
         let found = self.entries.iter().rposition(|entry| entry.id.as_deref() == Some(id));
         let place = found.and_then(|index| Some((index, self.rows_from(index)?)));
@@ -64,44 +64,43 @@ impl Screen {
         }
     }
 
-    /// Draws the line being typed, the cursor between its two parts.
+    /// Draws the input line, with the cursor between its two parts.
     pub(super) fn prompt(&mut self, (before, after): (&str, &str)) -> String {
         self.typed = (shown(before), shown(after));
         format!("\r\x1b[J{}", self.prompt_line())
     }
 
-    /// Puts something in front of the line being typed, or nothing.
+    /// Sets or clears the prompt prefix.
     pub(super) fn mark(&mut self, mark: &'static str) -> String {
         self.mark = mark;
         format!("\r\x1b[J{}", self.prompt_line())
     }
 
-    /// The terminal has another size. It has moved what stands on it, so nothing
-    /// of that has a known place any more.
+    /// Handles a resize. The terminal has reflowed its contents, so all entry positions are lost.
     pub(super) fn resize(&mut self, columns: usize, rows: usize) -> String {
         (self.columns, self.rows) = (columns, rows);
         self.entries.clear();
         format!("\r\x1b[J{}", self.prompt_line())
     }
 
-    /// Takes the line being typed away.
+    /// Erases the input line.
     pub(super) fn leave(&mut self) -> String {
         "\r\x1b[J".to_owned()
     }
 
-    /// Rows from an entry to the line being typed.
+    /// Returns the number of rows from an entry to the input line.
     fn rows_from(&self, index: usize) -> Option<usize> {
         let lines = self.entries[index..].iter().flat_map(|entry| &entry.lines);
         lines.map(|line| rows_of(line, self.columns)).sum()
     }
 
-    /// What is typed around the cursor, on exactly one row.
+    /// Renders the input around the cursor, on exactly one row.
     fn prompt_line(&self) -> String {
         let (before, after) = &self.typed;
-        // Some terminals draw a character wider than it says.
+        // Some terminals draw a character wider than its declared width.
         let room = self.columns.saturating_sub(self.mark.len() + PROMPT.len() + 4);
         let whole: usize = before.chars().map(width).sum();
-        // What is behind the cursor is seen, too, when there is much in front of it.
+        // Keep some text after the cursor visible, even if there is a lot before it.
         let after = &after[..fitting(after.chars(), room.saturating_sub(whole).max(room / 3))];
         let left = room - after.chars().map(width).sum::<usize>();
         let before = &before[before.len() - fitting(before.chars().rev(), left)..];
@@ -110,7 +109,7 @@ impl Screen {
     }
 }
 
-/// A text as it stands on one row.
+/// Converts a text to a single row.
 fn shown(text: &str) -> String {
     text::one_line(&text.replace('\n', "⏎"))
 }
@@ -119,7 +118,7 @@ fn width(c: char) -> usize {
     c.width().unwrap_or(0).max(1)
 }
 
-/// The bytes of the characters that fit into some columns.
+/// Returns the byte length of the characters that fit in `columns`.
 fn fitting(characters: impl Iterator<Item = char>, columns: usize) -> usize {
     let ends = characters.scan(0, |taken, c| {
         *taken += width(c);
@@ -132,8 +131,8 @@ fn joined(lines: &[String]) -> String {
     lines.iter().map(|line| format!("{line}\r\n")).collect()
 }
 
-/// Rows that a line takes, its colours not counted; `None` where terminals
-/// differ.
+/// Returns the number of rows that a line takes, ignoring colour codes. `None` if terminals
+/// disagree.
 fn rows_of(line: &str, columns: usize) -> Option<usize> {
     let mut plain = String::with_capacity(line.len());
     let mut in_colour = false;
@@ -148,7 +147,7 @@ fn rows_of(line: &str, columns: usize) -> Option<usize> {
     text::columns(&plain)?;
     let (mut rows, mut at) = (1, 0);
     for width in plain.chars().filter_map(|c| c.width()) {
-        // What does not fit whole goes to the next row.
+        // A character that does not fit wraps to the next row.
         if at + width > columns {
             rows += 1;
             at = 0;
@@ -162,7 +161,7 @@ fn rows_of(line: &str, columns: usize) -> Option<usize> {
 mod tests {
     use super::*;
 
-    /// As much of a terminal as the screen uses.
+    /// A minimal terminal emulator, covering what the screen uses.
     struct Paper {
         columns: usize,
         rows: Vec<String>,
@@ -245,7 +244,7 @@ mod tests {
         paper.take(&screen.print(Some("a"), lines("first [q]")));
         paper.take(&screen.print(None, lines("second")));
         paper.take(&screen.print(None, lines("third")));
-        // Its row has left the screen.
+        // Its row has scrolled off the screen.
         paper.take(&screen.replace("a", lines("first [d]"), "+ first".into()));
         assert_eq!(paper.rows, ["first [q]", "second", "third", "+ first", "> "]);
         assert!(screen.replace("b", lines("x"), "+ b".into()).contains("+ b"));
@@ -277,7 +276,7 @@ mod tests {
             let (mut screen, mut paper) = (Screen::new(12, 24), Paper::new(12));
             paper.take(&screen.prompt((before, after)));
             assert_eq!((&*paper.rows[0], paper.column), (row, column), "{before}|{after}");
-            // What comes meanwhile stands above.
+            // New output appears above the input line.
             paper.take(&screen.print(None, lines("other")));
             assert_eq!(
                 (&paper.rows[..], paper.column),

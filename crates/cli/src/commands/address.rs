@@ -16,17 +16,17 @@ use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style, warn};
 use crate::qr;
 
-/// How long relays get to answer that the address is to name.
+/// Time to wait for the relays that the invite should name.
 const RELAYS_WITHIN: Duration = Duration::from_secs(10);
-/// The same while Tor is started first.
+/// The same timeout when Tor has to start first.
 const RELAYS_WITHIN_TOR: Duration = Duration::from_secs(90);
-/// How often it is looked whether they have.
+/// Polling interval for the relays' status.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
 pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(), Failure> {
     let renews = Cell::new(args.new);
     let asked = context.with_network_if_needed(async |session, reach| {
-        // Once, however often it is asked.
+        // Renew only once, even if the closure runs twice.
         if renews.take() {
             session.request(Request::RenewAddress).await?;
         }
@@ -47,12 +47,12 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
     }
     let text = if args.bare { &address.bare } else { &address.address };
     if args.qr {
-        // Capitals and digits alone need a third less room.
+        // Upper case and digits need a third less space.
         let lines = qr::lines(&text.to_ascii_uppercase()).ok_or_else(|| {
             Failure::new(Exit::Data, "the invite is too long for a QR code: copy it as text")
         })?;
         for line in lines {
-            // White on black, whatever the terminal's own colours are.
+            // White on black, regardless of the terminal's colours.
             let line = match out.has_colours() {
                 true => format!("\x1b[38;5;231;48;5;16m{line}\x1b[0m"),
                 false => line,
@@ -61,19 +61,19 @@ pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(
         }
     }
     out.line(text)?;
-    // Whoever takes it from a pipe wants nothing else.
+    // In a pipe, print only the invite.
     if io::stdout().is_terminal() { own.say_how_far(out) } else { Ok(()) }
 }
 
-/// The own address, and what keeps relays out of it.
+/// The user's invite and the relays that it does not name yet.
 pub(super) struct Own {
     pub(super) address: Address,
-    /// Those that it lacks.
+    /// The configured relays that the invite lacks.
     missing: Vec<RelayLine>,
 }
 
 impl Own {
-    /// Says which relays it leaves out, and why.
+    /// Warns about each omitted relay, with the reason.
     pub(super) fn warn(&self) {
         for RelayLine { url, state, reason, .. } in &self.missing {
             let means = if self.address.relays.is_empty() {
@@ -85,7 +85,7 @@ impl Own {
         }
     }
 
-    /// Says from where it leads here, where nobody has chosen that.
+    /// Explains that the invite only works on the local network, if no relay is configured.
     pub(super) fn say_how_far(&self, out: Output) -> Result<(), Failure> {
         if !self.address.relays.is_empty() || !self.missing.is_empty() {
             return Ok(());
@@ -96,8 +96,8 @@ impl Own {
     }
 }
 
-/// The own address, as soon as it names the relays of the settings, or it is known what
-/// keeps them. Without a network it is as it is. One that is not reached is tried for `again`.
+/// Returns the user's invite once it names the configured relays, or once the obstacle is known.
+/// Without network access it is returned as is. An unreachable relay is retried for `again`.
 pub(super) async fn own(session: &Session, reach: Reach, again: Duration) -> Result<Own, Failure> {
     let began = Instant::now();
     loop {
@@ -108,7 +108,7 @@ pub(super) async fn own(session: &Session, reach: Reach, again: Duration) -> Res
         let stand = session.safety().await?.map(|safety| stand(&safety));
         let starts_tor = matches!(stand, Some(Stand::GettingReady { .. } | Stand::TurningOn));
         let within = if starts_tor { RELAYS_WITHIN_TOR } else { RELAYS_WITHIN };
-        // One that is up has yet to give us our place there.
+        // A relay that is up has yet to register our mailbox.
         let is_coming = |relay: &RelayLine| match relay.state {
             RelayState::Connecting | RelayState::Up => true,
             RelayState::Unreachable => starts_tor || began.elapsed() < again,

@@ -18,11 +18,11 @@ use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
 use crate::text;
 
-/// Columns of a line of base64.
+/// Line width of the base64 card.
 const CARD_COLUMNS: usize = 76;
 
 pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Result<(), Failure> {
-    // What can be wrong with a file is found before a profile is opened.
+    // Detect file errors before opening the profile.
     let request = match command.unwrap_or(Contacts::List) {
         Contacts::List => return list(context).await,
         Contacts::ExportCard { file } => return export_card(context, file.as_deref()).await,
@@ -50,7 +50,7 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
             return out
                 .line("Contact removed. The details they had for reaching you no longer work.");
         }
-        // Somebody who was no contact is none again.
+        // An unblocked non-contact becomes a stranger again.
         Response::Done {} => return out.line("Unblocked"),
         _ => return Err(Failure::strange_answer()),
     };
@@ -62,7 +62,7 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     other_name(out, &contact)
 }
 
-/// Adds somebody, and says what it takes until the two can talk.
+/// Adds a contact and explains what must happen before the two can talk.
 async fn ask(context: &Context, add: &Add) -> Result<(), Failure> {
     let (contact, asked) = meeting::add(context, add).await?;
     let out = context.out;
@@ -94,13 +94,13 @@ async fn ask(context: &Context, add: &Add) -> Result<(), Failure> {
     out.line(&out.paint(Style::Faint, &line))
 }
 
-/// Says that somebody has another name than was wanted, and why.
+/// Explains why a contact got a different name than requested.
 pub(super) fn other_name(out: Output, contact: &ContactLine) -> Result<(), Failure> {
     let Some(wanted) = &contact.wanted_name else { return Ok(()) };
     out.line(&out.paint(Style::Waiting, &name_taken(wanted, &contact.name)))
 }
 
-/// Why somebody is not called as was wanted.
+/// Returns the message for a name conflict.
 pub(super) fn name_taken(wanted: &str, name: &str) -> String {
     let (wanted, name) = (text::one_line(wanted), text::one_line(name));
     format!("Another contact is already named {wanted}, so this one is named {name}")
@@ -133,7 +133,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
     out.line(&out.paint(Style::Waiting, &line))
 }
 
-/// The names that several contacts have, each once.
+/// Returns each name that several contacts share, once.
 fn twins(contacts: &[ContactLine]) -> Vec<String> {
     let mut named: BTreeMap<String, (&str, usize)> = BTreeMap::new();
     for contact in contacts {
@@ -233,7 +233,7 @@ async fn verify(context: &Context, who: String, yes: bool, undo: bool) -> Result
             };
             let verified = match same {
                 Some(yes) => {
-                    // By identity: a name could have gone to somebody else meanwhile.
+                    // Use the identity: the name could have been reassigned in the meantime.
                     let who = number.identity.clone();
                     let answer = session.request(Request::Verify { who, yes }).await?;
                     let Response::Contact { contact } = answer else {

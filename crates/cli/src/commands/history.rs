@@ -12,7 +12,7 @@ use crate::exit::Failure;
 use crate::lines::{carriers_of, message_lines};
 use crate::output::{Output, Style};
 
-/// Messages in one answer of a node.
+/// Messages per response from the node.
 const PAGE: usize = 500;
 
 pub(crate) async fn history(context: &Context, args: args::History) -> Result<(), Failure> {
@@ -45,7 +45,7 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                 } else {
                     carriers_of(message).filter(|_| !out.is_json())
                 };
-                // One that was erased meanwhile is shown as it was.
+                // A message deleted in the meantime is shown as first fetched.
                 if let Some(request) = request
                     && let Ok(Response::Message { message: whole }) = session.request(request).await
                 {
@@ -74,7 +74,7 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
     Ok(())
 }
 
-/// Who has accepted us.
+/// Returns the identities that have accepted us.
 async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
     let Response::Contacts { contacts } = session.request(Request::Contacts).await? else {
         return Err(Failure::strange_answer());
@@ -83,7 +83,7 @@ async fn accepted(session: &Session) -> Result<BTreeSet<String>, Failure> {
     Ok(accepted.map(|contact| contact.identity).collect())
 }
 
-/// What has happened to a message, each with its time, and what comes next.
+/// Formats a message's delivery steps with their times, followed by the next step.
 fn step_lines(out: Output, message: &MessageLine, accepted: bool) -> Vec<String> {
     let steps = words::steps(message, &message.name, accepted);
     let line = |step: &words::Step<'_>| {

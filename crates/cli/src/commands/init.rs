@@ -16,7 +16,7 @@ use crate::output::Style;
 use crate::passphrase;
 
 pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> {
-    // Nobody is asked for a passphrase in vain.
+    // Fail before prompting for a passphrase if the profile exists.
     if profile::exists(&context.dir) {
         profiles::create(&context.dir, &args.name, None)?;
     }
@@ -25,7 +25,7 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
         None if args.passphrase => Some(passphrase::ask_for_new()?),
         None => None,
     };
-    // What is wrong with them is said before anything is made.
+    // Validate the invite and code before creating anything.
     let lost = args.lost.as_deref().map(recovery::lost).transpose()?;
     let mut profile = profiles::create(&context.dir, &args.name, passphrase.as_ref())?;
     let code = profile.make_recovery(&mut OsEntropy)?;
@@ -40,13 +40,13 @@ pub(crate) async fn init(context: &Context, args: &Init) -> Result<(), Failure> 
                  with `tortalk passphrase set`.",
             ))?;
         }
-        // Before anything else can fail: it is shown once.
+        // Print the sheet before anything else can fail: it is shown only once.
         recovery::sheet(out, &code, &profile.bare_address())?;
     }
     if let Some((earlier, of_earlier)) = lost {
         profile.come_after(earlier.identity(), &of_earlier, &mut OsEntropy)?;
     }
-    // Settings that were there before may name relays, which the address is to name.
+    // Existing settings may list relays, which the invite should name.
     let has_relays = !profile.settings().all_relays().is_empty();
     let reach = if has_relays { Reach::Network } else { Reach::Profile };
     let session = Session::start(profile, reach).await?;

@@ -1,4 +1,4 @@
-//! Asking somebody to be a contact, who may only just be coming into view.
+//! Sends a contact request to a user who may not have been discovered yet.
 
 use std::time::Duration;
 
@@ -13,26 +13,26 @@ use crate::context::{Context, Found};
 use crate::exit::Failure;
 use crate::near::{SEEN_WITHIN, is_number, once_near};
 
-/// How long they get to take the question before a node that was started for it ends.
+/// Time to wait for the request's delivery before a node started for it exits.
 const ASKED_WITHIN: Duration = Duration::from_secs(3);
 
-/// How far the question is that goes with adding somebody.
+/// The delivery status of a contact request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Asked {
-    /// They have it, or have accepted us before.
+    /// The recipient has it, or has already accepted us.
     Done,
-    /// It waits for them at a relay.
+    /// It is stored at a relay.
     AtRelay,
-    /// A node that runs takes care of it.
+    /// A running node will deliver it.
     Soon,
-    /// It waits for a node.
+    /// It waits until a node runs.
     Later,
 }
 
-/// Adds somebody. Who is meant by digits must be near, and is looked for.
+/// Adds a contact. One given by digits must be nearby, and is searched for.
 pub(super) async fn add(context: &Context, add: &Add) -> Result<(ContactLine, Asked), Failure> {
     let added = context.with_network_if_needed(async |session, reach| {
-        // Listened to first, so that no answer is missed.
+        // Subscribe first, so that no event is missed.
         let mut events = session.events().await?;
         let within = if reach == Reach::Network { SEEN_WITHIN } else { Duration::ZERO };
         let asking = once_near(&add.address, within, is_unknown, || ask(session, add));
@@ -68,7 +68,7 @@ async fn ask(session: &Session, add: &Add) -> Result<ContactLine, SessionError> 
     }
 }
 
-/// Waits until somebody has what they are asked, but not for long.
+/// Waits briefly for the contact request to be delivered.
 async fn answer(events: &mut EventStream, contact: &ContactLine) -> Asked {
     let until = Instant::now() + ASKED_WITHIN;
     let mut asked = Asked::Later;
@@ -79,7 +79,7 @@ async fn answer(events: &mut EventStream, contact: &ContactLine) -> Asked {
     asked
 }
 
-/// What an event says of the question to somebody.
+/// Returns the request status that an event implies, if any.
 fn told(event: &NodeEvent, to: &str) -> Option<Asked> {
     match event {
         NodeEvent::State { identity, state, .. } if identity == to => {

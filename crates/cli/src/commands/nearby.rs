@@ -40,7 +40,7 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
     out.line(&out.paint(Style::Faint, &line))
 }
 
-/// A stranger's name never looks like a contact's: it stands in quotes.
+/// Formats a peer. A stranger's name is quoted, so that it never looks like a contact's.
 fn person_line(out: Output, person: &NearbyLine) -> String {
     let identity = out.paint(Style::Faint, &text::digits(&person.identity));
     match (&person.contact, &person.own_name) {

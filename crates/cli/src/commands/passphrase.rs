@@ -10,7 +10,7 @@ use crate::exit::{Exit, Failure};
 use crate::{passphrase, progress};
 
 pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result<(), Failure> {
-    // Said before anybody is asked for a passphrase.
+    // Check this before prompting for a passphrase.
     if Client::connect(&context.dir).await.is_ok() {
         let line = "torTalk is running on this profile: stop it, then change the passphrase";
         return Err(Failure::new(Exit::Profile, line));
@@ -24,7 +24,7 @@ pub(crate) async fn passphrase(context: &Context, command: Passphrase) -> Result
     let new = match command {
         Passphrase::Set { new_passphrase_file: Some(file) } => Some(passphrase::from_file(&file)?),
         Passphrase::Set { new_passphrase_file: None } => match &context.passphrase_file {
-            // There was none to be opened with, so the file is the new one.
+            // The profile had no passphrase, so the file holds the new one.
             Some(file) if !had_one => Some(passphrase::from_file(file)?),
             _ => Some(passphrase::ask_for_new()?),
         },

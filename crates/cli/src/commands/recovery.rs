@@ -1,4 +1,4 @@
-//! `tortalk recovery`, and the sheet that `init` shows.
+//! `tortalk recovery`, and the recovery sheet that `init` shows.
 
 use std::io::{self, BufRead as _, IsTerminal as _, Read as _, Write as _};
 
@@ -16,14 +16,14 @@ use crate::exit::{Exit, Failure};
 use crate::output::{Output, Style};
 use crate::progress;
 
-/// What is left to do after a device was lost.
+/// The next step for the user after recovering from a lost device.
 pub(crate) const RECOGNISED: &str = "Add your contacts with their invites, or meet them on a \
                                      network. Their torTalk will recognise you.";
-/// More than any code with spaces in it.
+/// Maximum input line length; longer than any code with spaces.
 const LINE_BYTES_MAX: u64 = 4096;
 
 pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Result<(), Failure> {
-    // Said before anybody types a code.
+    // Check this before the user types a code.
     if Client::connect(&context.dir).await.is_ok() {
         let line = "torTalk is running on this profile: stop it, then try again";
         return Err(Failure::new(Exit::Profile, line));
@@ -85,8 +85,8 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
     }
 }
 
-/// Goes on with another key. The new sheet is there before anything changes, so that nobody is
-/// left without one who ends the program in the middle.
+/// Replaces a stolen key. The new sheet is printed before anything changes, so that an interruption
+/// cannot leave the user without one.
 fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     if !profile.has_recovery() {
         return Err(RecoveryError::None.into());
@@ -125,7 +125,7 @@ fn stolen(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
 }
 
-/// What is to be on paper.
+/// Prints the recovery sheet.
 pub(crate) fn sheet(out: Output, code: &Code, address: &str) -> Result<(), Failure> {
     out.line("")?;
     out.line(&out.paint(Style::Strong, "Write this down or print it, and keep it safe:"))?;
@@ -144,17 +144,17 @@ pub(crate) fn sheet(out: Output, code: &Code, address: &str) -> Result<(), Failu
     out.line("")
 }
 
-/// Whose address `--lost` is, and the code for them.
+/// Parses the invite given to `--lost` and prompts for its recovery code.
 pub(crate) fn lost(address: &str) -> Result<(Invite, Code), Failure> {
     let lost =
         Invite::find(address).map_err(|error| Failure::new(Exit::Data, error.to_string()))?;
     Ok((lost, ask()?))
 }
 
-/// The code, typed or from a pipe.
+/// Reads the recovery code from the terminal or a pipe.
 fn ask() -> Result<Code, Failure> {
     if io::stdin().is_terminal() {
-        // Who does not see this can type it all the same.
+        // The code can still be typed if the prompt cannot be shown.
         let _shown = write!(io::stderr(), "Recovery code: ");
     }
     let mut line = String::with_capacity(LINE_BYTES_MAX as usize);

@@ -16,7 +16,7 @@ use crate::exit::Failure;
 use crate::output::{Output, Style};
 use crate::text;
 
-/// A relay may have been started just before it is added.
+/// Time to retry an unreachable relay, which may have only just been started.
 const STARTS_WITHIN: Duration = Duration::from_secs(3);
 
 pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result<(), Failure> {
@@ -34,7 +34,7 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
     }
 }
 
-/// The relays that are one's own, and how it stands with each while a node runs.
+/// Lists the user's relays, with their status if a node is running.
 async fn list(context: &Context) -> Result<(), Failure> {
     let asked = context.with_node(Reach::Profile, async |session| {
         Ok((session.request(Request::Status).await?, session.is_running()))
@@ -61,7 +61,7 @@ async fn list(context: &Context) -> Result<(), Failure> {
     out.line(&out.paint(Style::Faint, line))
 }
 
-/// How it stands with a relay, behind its address.
+/// Formats a relay's status, for display after its URL.
 pub(super) fn stands(out: Output, relay: &RelayLine) -> String {
     let style = match relay.state {
         RelayState::Up => Style::Good,
@@ -73,7 +73,7 @@ pub(super) fn stands(out: Output, relay: &RelayLine) -> String {
     out.paint(style, &format!("{whose}{words}"))
 }
 
-/// Notes the relay, and waits until others can be sent there.
+/// Adds the relay and waits until the invite can name it.
 async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failure> {
     let is_added = Cell::new(false);
     let asked = context.with_network_if_needed(async |session, reach| {

@@ -53,8 +53,8 @@ fn list(out: Output, requests: &[RequestedLine]) -> Result<(), Failure> {
     requests.iter().flat_map(|request| lines(out, request)).try_for_each(|line| out.line(&line))
 }
 
-/// A stranger's name never looks like a contact's: it stands in quotes, and the
-/// identity in front of it.
+/// Formats a request. A stranger's name is quoted and preceded by the identity, so that it never
+/// looks like a contact's.
 fn lines(out: Output, request: &RequestedLine) -> Vec<String> {
     let calls = if request.own_name.is_empty() {
         "stranger".to_owned()

@@ -23,14 +23,14 @@ use crate::text;
 pub(crate) async fn run(context: &Context, args: &Run) -> Result<(), Failure> {
     let profile = match find(&context.dir, context.asking()).await? {
         Found::Profile(profile) => *profile,
-        // It has the profile, and the error says which process it is.
+        // Another node holds the profile. Opening it fails with an error that names the process.
         Found::Node(_) => context.open_profile()?,
     };
-    // Until here, while a passphrase may be asked for, a signal ends the process
-    // at once. From here on the node ends in order.
+    // Up to here, while a passphrase prompt may be open, a signal terminates the process
+    // immediately. From here on it shuts the node down gracefully.
     let stop = stop_signal()?;
     let mut node = Node::start(profile, NodeOptions::default()).await?;
-    // Somebody may be here before this process has looked.
+    // Subscribe right away, because a peer may already be connecting.
     let events = node.events();
     let handle = node.handle();
     let stopping = handle.clone();
@@ -63,7 +63,7 @@ async fn serve(handle: Handle, events: Events, until_eof: bool) -> Result<(), Fa
 }
 
 async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Failure> {
-    // Contacts change in other ways too, of which there is nothing to say.
+    // The last status shown per contact, to suppress irrelevant updates.
     let mut stand = BTreeMap::new();
     if let Ok(Response::Contacts { contacts }) = handle.request(Request::Contacts).await {
         let now = |contact: ContactLine| {
@@ -72,9 +72,10 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
         };
         stand.extend(contacts.into_iter().map(now));
     }
-    // An identity that a contact has no more: that they have another one is said already.
+    // A contact's previous identity. Its removal is not reported, because the key change already
+    // was.
     let mut left_behind = String::new();
-    // What was said last of Safety, which is off where nothing is said.
+    // The last Safety line shown. Off is the default and is not announced.
     let mut safety = safety_line(&Safety::default());
     while let Some(event) = events.next().await {
         let carriers = carriers(handle, &event.event).await;
@@ -91,7 +92,7 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
                 left_behind.clone_from(before);
                 true
             }
-            // What a contact is called is known.
+            // A contact's name is already known.
             NodeEvent::PeerNamed { identity, .. } => !stand.contains_key(identity),
             NodeEvent::Safety(now) => {
                 let now = safety_line(now);
@@ -122,21 +123,21 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     Ok(())
 }
 
-/// Who has a message with them, when an event says that somebody does.
+/// Fetches a message's carriers if the event says that it has some.
 async fn carriers(handle: &Handle, event: &NodeEvent) -> Vec<EvidenceLine> {
     let NodeEvent::State { message_id, state, peers, .. } = event else { return Vec::new() };
     if !words::asks_for_carriers(state, *peers, &[]) {
         return Vec::new();
     }
-    // Without an answer it is said without names.
+    // If the request fails, the event is shown without names.
     match handle.request(Request::Message { id: message_id.clone() }).await {
         Ok(Response::Message { message }) => message.evidence,
         _ => Vec::new(),
     }
 }
 
-/// An event for people. A log lives long and is read by others, so it contains
-/// no text of a message.
+/// Formats an event for humans. Logs are long-lived and read by others, so message texts are never
+/// included.
 fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Option<String> {
     let name = |name: &str| out.paint(Style::Strong, &text::one_line(name));
     let short = text::digits;
@@ -151,7 +152,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::Received { message } => format!("message from {}", name(&message.name)),
         NodeEvent::State { identity, name: to, state, peers, .. } => {
             let said = words::state(state, *peers, carriers, to, identity);
-            // Its device says within a moment whether it could be opened.
+            // The recipient's device will report shortly whether it could open the message.
             if matches!(said, words::Sentence::Reached(_)) {
                 return None;
             }
@@ -257,14 +258,14 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
     })
 }
 
-/// How it stands with Safety, the same while Tor gets on.
+/// Formats the Safety status. The line does not change with Tor's progress.
 fn safety_line(safety: &Safety) -> String {
     // req: TOR-53
     words::safety::warning(safety)
         .unwrap_or_else(|| format!("Safety is {}", words::safety::headline(safety)))
 }
 
-/// How it stands with a contact. That we have accepted them says nothing of them.
+/// Describes a contact's status. Our accepting them does not imply that they have accepted us.
 fn stands(contact: &ContactLine) -> &'static str {
     match contact.standing.as_str() {
         "blocked" => "is blocked",
@@ -273,7 +274,7 @@ fn stands(contact: &ContactLine) -> &'static str {
     }
 }
 
-/// What somebody says of their own name, which is no contact's.
+/// Describes a stranger's self-chosen name.
 fn calls(own_name: &str) -> String {
     if own_name.is_empty() {
         return "has not set a name".to_owned();

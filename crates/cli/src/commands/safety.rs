@@ -18,10 +18,10 @@ use crate::output::{Live, Output, Style};
 use crate::system::stop_signal;
 use crate::text;
 
-/// Connections are closed within this time, or something is wrong.
+/// Timeout for turning Safety off. Closing the connections takes longer only if something is wrong.
 const OFF_WITHIN: Duration = Duration::from_secs(10);
-/// What kept Tor may be mended: when somebody asks for Safety, torTalk looks again, and has
-/// seen something new within this time, or there is nothing new.
+/// Time to wait for a new Tor status. Requesting Safety makes the node check again, because the
+/// obstacle may have been fixed. No change within this time means that it has not.
 const LOOKS_WITHIN: Duration = Duration::from_secs(3);
 
 pub(crate) async fn safety(
@@ -75,11 +75,11 @@ fn trusted(interface: &str, yes: bool) -> String {
     }
 }
 
-/// A node's word on Safety.
+/// Sends a request that returns the Safety status.
 async fn ask(session: &Session, request: Request) -> Result<Safety, Failure> {
     match session.request(request).await {
         Ok(Response::Safety(safety)) => Ok(*safety),
-        // The node is older than Safety.
+        // The node predates Safety.
         Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Err(Failure::strange_answer()),
         Ok(_) => Err(Failure::strange_answer()),
         Err(error) => Err(error.into()),
@@ -92,11 +92,11 @@ fn object(safety: &Safety, running: bool) -> Value {
     line
 }
 
-/// Switches it, and waits until that is done.
+/// Switches Safety on or off and waits for the change to complete.
 async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failure> {
     let out = context.out;
     let work = async |session: &Session| {
-        // Listened to first, so that no step is missed.
+        // Subscribe first, so that no step is missed.
         let events = session.events().await?;
         let safety = ask(session, Request::SetSafety { on }).await?;
         if session.is_running() && !within.is_zero() {
@@ -117,7 +117,7 @@ async fn turn(context: &Context, on: bool, within: Duration) -> Result<(), Failu
     context.with_node(Reach::Profile, work).await
 }
 
-/// Shows each step until all is done, or it is known what keeps it.
+/// Shows progress until the change completes or the obstacle is known.
 async fn follow(
     session: &Session,
     mut events: EventStream,
@@ -173,7 +173,7 @@ async fn follow(
     }
 }
 
-/// That the change goes on without anybody who waits for it.
+/// Returns the error for a wait that ended while the change continues in the node.
 fn goes_on(on: bool, why: &str) -> Failure {
     let (exit, stays) = if on {
         (Exit::NoTor, "Safety remains on")
@@ -183,7 +183,7 @@ fn goes_on(on: bool, why: &str) -> Failure {
     Failure::new(exit, format!("{stays}, {why}: check the progress with `tortalk safety`"))
 }
 
-/// What is shown while one waits.
+/// The progress display while waiting.
 struct Steps {
     out: Output,
     live: Live,
@@ -198,7 +198,7 @@ impl Steps {
         self.live.show(&format!("Safety is {}", words::headline(safety)), style(safety))
     }
 
-    /// One object for each change.
+    /// In JSON mode, prints one object per change.
     fn for_programs(&mut self, safety: &Safety) -> Result<(), Failure> {
         if !self.out.is_json() || self.last.as_ref() == Some(safety) {
             return Ok(());
@@ -208,7 +208,7 @@ impl Steps {
     }
 }
 
-/// What its state means to a reader.
+/// Returns the output style for a Safety status.
 pub(crate) fn style(safety: &Safety) -> Style {
     match stand(safety) {
         Stand::On => Style::Good,
@@ -226,9 +226,9 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
     }
     row("Safety", &out.paint(style(safety), &words::headline(safety)))?;
     match (doctor::tor_trouble(&safety.tor), stand(safety)) {
-        // What is wrong with it stands above.
+        // The Safety row above already shows the error.
         (Some(_), Stand::CutOff(_)) => {}
-        // A relay of one's own may need it with Safety off, too.
+        // One of the user's relays may need Tor even with Safety off.
         (Some(trouble), _) => row("Tor", &out.paint(Style::Bad, &trouble.line))?,
         (None, _) => row("Tor", &words::tor(&safety.tor))?,
     }

@@ -20,7 +20,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let text = match &args.text[..] {
         [one] if one == "-" => {
             let mut text = read_text(Path::new("-"))?;
-            // The end of the last line belongs to the file, not to the text.
+            // The final newline belongs to the file, not to the message.
             if let Some(rest) = text.strip_suffix('\n') {
                 text.truncate(rest.strip_suffix('\r').unwrap_or(rest).len());
             }
@@ -32,7 +32,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let out = context.out;
     let (sent, said, kept, running) = context
         .with_node(reach, async |session| {
-            // Asked for first, so that no state of the message is missed.
+            // Subscribe first, so that no state change is missed.
             let mut events = session.events().await?;
             let request = Request::Send { to: args.who.clone(), text };
             let Response::Queued(Queued { message_id, state }) = session.request(request).await?
@@ -44,7 +44,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
                 let until = Instant::now() + Duration::from_secs(args.wait);
                 follow(session, &mut events, &mut sent, until).await?;
             }
-            // Programs read the node's word.
+            // JSON output uses the node's state name.
             let said = if out.is_json() { sent.state.clone() } else { sent.said(session).await? };
             let kept = if args.wait > 0 && !sent.delivery_state().is_delivered() {
                 session.safety().await?.and_then(|safety| words::safety::warning(&safety))
@@ -77,13 +77,13 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     };
     let mut failure = Failure::new(Exit::NotDelivered, line);
     if out.is_json() {
-        // Its state is on standard output already.
+        // The state has already been written to stdout.
         failure.kind = "not_delivered".to_owned();
     }
     Err(failure)
 }
 
-/// What is known of a message that was sent.
+/// The known state of a sent message.
 struct Sent {
     message_id: String,
     state: String,
@@ -95,7 +95,7 @@ impl Sent {
         DeliveryState::parse(&self.state)
     }
 
-    /// Looks anew.
+    /// Refreshes the state from the node.
     async fn look(&mut self, session: &Session) -> Result<MessageLine, Failure> {
         let request = Request::Message { id: self.message_id.clone() };
         let message = match session.request(request).await {
@@ -109,7 +109,7 @@ impl Sent {
         Ok(message)
     }
 
-    /// Where it is, for people: with the names of those who have it.
+    /// Describes the delivery state for humans, including the carriers' names.
     async fn said(&mut self, session: &Session) -> Result<String, Failure> {
         let message = self.look(session).await?;
         let name = &message.name;
@@ -126,7 +126,7 @@ impl Sent {
     }
 }
 
-/// Waits until a message is delivered, or nothing more is done for it.
+/// Waits until a message is delivered or reaches another final state.
 async fn follow(
     session: &Session,
     events: &mut EventStream,

@@ -12,7 +12,7 @@ use crate::text;
 
 pub(super) struct SettingIssues {
     issues: Vec<Issue>,
-    /// The reason that the Safety line gives already.
+    /// The reason that the Safety line already shows.
     shown: Option<String>,
 }
 

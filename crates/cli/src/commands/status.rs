@@ -31,7 +31,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         }
         issues.add_to(&mut line);
         if !running {
-            // These are of the node that answered and is gone already.
+            // These describe the temporary node that answered and has already exited.
             for field in ["pid", "instance", "started_at", "port"] {
                 line[field] = serde_json::Value::Null;
             }

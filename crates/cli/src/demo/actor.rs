@@ -1,4 +1,4 @@
-//! One person of the demo: a profile, a process, a control connection.
+//! One user in the demo: a profile, a process and a control connection.
 
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
@@ -14,11 +14,11 @@ use tortalk_node::control::protocol::{
 };
 use tortalk_node::discovery::interfaces::{self, InterfaceKind};
 
-/// Nothing of the demo takes longer, unless it never happens.
+/// Timeout for every step of the demo.
 pub(super) const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Settings under which not a byte leaves this computer. Systems call its loopback `lo`, `lo0`
-/// or something longer.
+/// Returns settings that keep all traffic on this host. The loopback interface may be called `lo`,
+/// `lo0` or something longer.
 fn settings() -> Result<String, Problem> {
     let all = interfaces::all()
         .map_err(|error| format!("cannot list the network interfaces: {error}"))?;
@@ -27,17 +27,17 @@ fn settings() -> Result<String, Problem> {
     Ok(format!("[network]\ninterfaces = [{name:?}]\nmdns = false\n"))
 }
 
-/// A sentence about what did not hold.
+/// A description of a failed check.
 pub(crate) type Problem = String;
 
 pub(crate) struct Actor {
-    /// What the others call them.
+    /// The name that the other users give this one.
     pub(crate) name: &'static str,
-    /// What their own card says: long enough not to be anywhere by chance.
+    /// The name in the user's own card, long enough not to occur anywhere by chance.
     pub(crate) full_name: String,
     dir: PathBuf,
     running: Option<Running>,
-    /// Texts that this person's node has shown as received, over all its lives.
+    /// Texts that this user's node has reported as received, across all restarts.
     pub(crate) shown: Vec<String>,
 }
 
@@ -48,7 +48,7 @@ struct Running {
 }
 
 impl Actor {
-    /// Makes the profile; nothing runs yet.
+    /// Creates the profile without starting a node.
     pub(crate) async fn new(name: &'static str, folder: &Path) -> Result<Self, Problem> {
         let dir = folder.join(name);
         let full_name = format!("{name} from the demo, process {}", std::process::id());
@@ -63,7 +63,7 @@ impl Actor {
         Ok(Self { name, full_name, dir, running: None, shown: Vec::new() })
     }
 
-    /// Appends to the settings of a node that does not run.
+    /// Appends to the settings of a stopped node.
     pub(crate) fn add_settings(&self, lines: &str) -> Result<(), Problem> {
         let path = self.dir.join("settings.toml");
         let problem = |error| format!("{}'s settings: {error}", self.name);
@@ -71,7 +71,7 @@ impl Actor {
         std::fs::write(&path, settings + lines).map_err(problem)
     }
 
-    /// Starts the node and connects to it; how long that took.
+    /// Starts the node and connects to it. Returns the time taken.
     pub(crate) async fn start(&mut self) -> Result<Duration, Problem> {
         let started = Instant::now();
         let mut run = program()?;
@@ -86,7 +86,7 @@ impl Actor {
                 Err(error) if Instant::now() > deadline => {
                     return Err(format!("{}'s torTalk is not responding: {error}", self.name));
                 }
-                // The socket appears when the node is ready; there is no sign before.
+                // The socket appearing is the only sign that the node is ready.
                 Err(_) => tokio::time::sleep(Duration::from_millis(2)).await,
             }
         };
@@ -95,7 +95,7 @@ impl Actor {
         Ok(started.elapsed())
     }
 
-    /// Ends the process as a power cut would.
+    /// Kills the process, like a power failure.
     pub(crate) async fn kill(&mut self) -> Result<(), Problem> {
         let mut running = self.running.take().ok_or("the process is not running")?;
         running.process.kill().await.map_err(|error| format!("{}: {error}", self.name))?;
@@ -121,7 +121,7 @@ impl Actor {
         running.client.request(request).await.map_err(|error| format!("{}: {error}", self.name))
     }
 
-    /// Sends a text to the contact called `to`; its message id.
+    /// Sends a text to the contact named `to` and returns its message id.
     pub(crate) async fn send(&mut self, to: &str, text: &str) -> Result<String, Problem> {
         let request = Request::Send { to: to.to_owned(), text: text.to_owned() };
         match self.request(request).await? {
@@ -130,7 +130,7 @@ impl Actor {
         }
     }
 
-    /// Waits for the first event that fits; everything else is noted.
+    /// Waits for the first matching event, recording all others.
     pub(crate) async fn wait_for(
         &mut self,
         what: &str,
@@ -151,8 +151,8 @@ impl Actor {
         }
     }
 
-    /// Waits until every one of these messages is in a state. A later question
-    /// finds what was told before, so nothing is missed by coming late.
+    /// Waits until all of these messages are in a state. It polls, so earlier events cannot be
+    /// missed.
     pub(crate) async fn wait_for_states(
         &mut self,
         ids: &[String],
@@ -175,7 +175,7 @@ impl Actor {
         }
     }
 
-    /// Waits until so many messages that fit are in the store.
+    /// Waits until `count` matching messages are stored.
     pub(crate) async fn wait_for_stored(
         &mut self,
         from: &str,
@@ -193,12 +193,12 @@ impl Actor {
         }
     }
 
-    /// Waits until this contact's card is here, so that they can be written to.
+    /// Waits for this contact's card, which is needed to write to them.
     pub(crate) async fn wait_for_card_of(&mut self, who: &str) -> Result<(), Problem> {
         self.wait_for_contact(who, "a card", |contact| contact.has_card).await
     }
 
-    /// Waits until this contact's card names so many relays.
+    /// Waits until this contact's card names at least this many relays.
     pub(crate) async fn wait_for_relays_of(
         &mut self,
         who: &str,
@@ -226,7 +226,7 @@ impl Actor {
         }
     }
 
-    /// Waits until somebody is near. The event of it may come before anybody listens to events.
+    /// Waits until a peer is linked. It polls, because the event may precede the subscription.
     pub(crate) async fn wait_until_linked(&mut self, who: &str) -> Result<(), Problem> {
         self.wait_while(|status| {
             let nobody = status.contacts_linked + status.strangers_linked == 0;
@@ -235,7 +235,7 @@ impl Actor {
         .await
     }
 
-    /// Waits until everything of theirs is somewhere else too.
+    /// Waits until every outgoing envelope is also stored elsewhere.
     pub(crate) async fn wait_until_nothing_waits(&mut self) -> Result<(), Problem> {
         let envelopes = |status: &Status| {
             (status.waiting > 0).then(|| format!("{} envelopes to be sent", status.waiting))
@@ -243,7 +243,7 @@ impl Actor {
         self.wait_while(envelopes).await
     }
 
-    /// Waits while something is missing in the node's status.
+    /// Polls the node's status until nothing is missing.
     async fn wait_while(
         &mut self,
         missing: impl Fn(&Status) -> Option<String>,
@@ -258,7 +258,7 @@ impl Actor {
         }
     }
 
-    /// A moment between two looks, until there have been enough.
+    /// Sleeps between two polls, or fails after the deadline.
     async fn pause(&self, deadline: Instant, what: &str) -> Result<(), Problem> {
         if Instant::now() > deadline {
             return Err(format!("{} timed out waiting for {what}", self.name));
@@ -279,7 +279,7 @@ impl Actor {
         self.wait_for(&format!("a message to be {wanted}"), fits).await.map(|_| ())
     }
 
-    /// Everything in the store that was exchanged with `with`, oldest first.
+    /// Returns all stored messages exchanged with `with`.
     pub(crate) async fn history(&mut self, with: &str) -> Result<Vec<MessageLine>, Problem> {
         let request = Request::History {
             with: Some(with.to_owned()),
@@ -295,7 +295,7 @@ impl Actor {
         }
     }
 
-    /// Takes in what was said and not waited for.
+    /// Records the events that nothing has waited for.
     pub(crate) fn catch_up(&mut self) {
         let Some(running) = self.running.as_mut() else { return };
         let mut lines = Vec::new();
@@ -316,7 +316,7 @@ impl Actor {
     }
 }
 
-/// This very program.
+/// Returns a command that runs the current executable.
 fn program() -> Result<Command, Problem> {
     let path = std::env::current_exe();
     Ok(Command::new(path.map_err(|error| format!("cannot locate this executable: {error}"))?))

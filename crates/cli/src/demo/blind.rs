@@ -1,4 +1,4 @@
-//! What the relay has on disk: nothing that it could read.
+//! Checks that the relay's disk holds nothing that the relay could read.
 
 use std::fs;
 use std::path::Path;
@@ -8,8 +8,8 @@ use super::relay_process::Relay;
 use super::search::{Found, Needle, files_under, search};
 use super::stage::{Sent, Stage, address};
 
-/// Searches the folder of a relay that was killed, its log file included, for
-/// every text, name and identity; then shows that the search finds what is there.
+/// Searches the directory of a killed relay, including its log file, for every text, name and
+/// identity. Then verifies that the search finds planted data.
 pub(super) async fn play(
     stage: Stage,
     people: &mut [&mut Actor],
@@ -29,7 +29,7 @@ pub(super) async fn play(
     for sent in sent {
         needles.push(Needle::new(format!("“{}”", sent.text), sent.text.as_bytes()));
     }
-    // The write-ahead log stays as it is, and pages that were freed too.
+    // Killing it preserves the write-ahead log and the freed pages.
     relay.kill().await?;
     let found = search(&relay.dir, &needles)?;
     if let Some(Found { what, form, file, offset }) = found.first() {
@@ -45,7 +45,7 @@ pub(super) async fn play(
         files.len(),
         needles.len(),
     ))?;
-    // Of who uses it, a relay knows mailbox keys: those have to be found.
+    // Positive control: a relay does know its users' mailbox keys, so these must be found.
     let known: Vec<Needle> =
         mailboxes.iter().map(|mailbox| Needle::new("a mailbox", mailbox)).collect();
     let found = search(&relay.dir, &known)?;
@@ -61,8 +61,7 @@ pub(super) async fn play(
     find_canaries(stage, &relay.dir, &needles)
 }
 
-/// Plants each form of each needle into every file, one after another, and looks
-/// for it.
+/// Plants each form of the needles in every file in turn, and checks that it is found.
 fn find_canaries(stage: Stage, folder: &Path, needles: &[Needle]) -> Result<(), Problem> {
     let mut planted = 0;
     for file in files_under(folder)? {
@@ -86,7 +85,7 @@ fn find_canaries(stage: Stage, folder: &Path, needles: &[Needle]) -> Result<(), 
     stage.say(&format!("control: planted {planted} canaries and found them all"))
 }
 
-/// The intro mailbox in the text of a full invite (spec/identity.md, 5.1).
+/// Extracts the intro mailbox from the text of a full invite (spec/identity.md, 5.1).
 fn intro_mailbox(address: &str) -> Result<Vec<u8>, Problem> {
     let text = address.strip_prefix("mesh:").unwrap_or(address).to_uppercase();
     let bytes = data_encoding::BASE32_NOPAD.decode(text.as_bytes());

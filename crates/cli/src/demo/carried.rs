@@ -1,14 +1,14 @@
-//! A message for somebody who is away, in the hands of a common contact.
+//! Store-and-forward scene: a mutual contact carries messages for an offline recipient.
 
 use tortalk_node::control::protocol::DeliveryState;
 
 use super::actor::{Actor, Problem};
 use super::stage::{Sent, Stage, arrived_once, compare, send};
 
-/// Messages that the carrier takes along.
+/// Number of messages that the carrier takes.
 const CARRIED: usize = 12;
 
-/// Alice and Bob are never on at the same time; Carol is.
+/// Alice and Bob are never online at the same time; Carol meets both.
 pub(super) async fn play(
     stage: Stage,
     alice: &mut Actor,

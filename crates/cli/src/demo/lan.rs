@@ -1,4 +1,4 @@
-//! Two people on one network.
+//! LAN scene: two users on one network.
 
 use tortalk_node::control::protocol::DeliveryState;
 
@@ -7,14 +7,14 @@ use std::time::Instant;
 use super::actor::{Actor, Problem};
 use super::stage::{Sent, Stage, address, compare, ms, send, shows};
 
-/// What they say to each other before anything goes wrong.
+/// The conversation before any failure.
 const TALK: [(&str, &str); 4] = [
     ("alice", "Hello Bob, is this thing on?"),
     ("bob", "It is. No server, no internet, no account."),
     ("alice", "And if your laptop dies while I write?"),
     ("bob", "Try it."),
 ];
-/// Messages that are under way when somebody's process is killed.
+/// Number of messages in flight when a process is killed.
 const UNDER_WAY: usize = 25;
 
 pub(super) async fn play(
@@ -81,8 +81,7 @@ async fn talk(
     Ok(())
 }
 
-/// A receipt says that the recipient's disk has the message: it has to be there
-/// whatever happens next.
+/// A receipt means that the message is on the recipient's disk, so it must survive a kill.
 async fn kill_after_a_receipt(
     stage: Stage,
     alice: &mut Actor,
@@ -126,7 +125,7 @@ async fn kill_recipient(
     Ok(())
 }
 
-/// A text that the node has taken is on the sender's disk.
+/// A text that the node has accepted is on the sender's disk.
 async fn kill_sender(
     stage: Stage,
     alice: &mut Actor,

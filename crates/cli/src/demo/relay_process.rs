@@ -1,4 +1,4 @@
-//! The relay of the demo: a folder and a process.
+//! The demo's relay: a directory and a process.
 
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
@@ -14,13 +14,13 @@ pub(super) struct Relay {
     program: PathBuf,
     pub(super) dir: PathBuf,
     pub(super) address: SocketAddr,
-    /// The public half of its key, in hexadecimal digits.
+    /// Its public key in hex.
     pub(super) key: String,
     running: Option<Child>,
 }
 
 impl Relay {
-    /// Makes the relay's folder and key; nothing runs yet.
+    /// Creates the relay's directory and key without starting it.
     pub(super) async fn new(folder: &Path) -> Result<Self, Problem> {
         let program = beside_this_program()?;
         let dir = folder.join("relay");
@@ -36,14 +36,14 @@ impl Relay {
         }
         let key =
             String::from_utf8_lossy(&init.stdout).trim().trim_start_matches("key ").to_owned();
-        // The same port after a kill, so one that is free now is chosen once.
+        // Choose a free port once, so that it stays the same after a kill.
         let address = TcpListener::bind(("127.0.0.1", 0))
             .and_then(|listener| listener.local_addr())
             .map_err(|error| format!("no free port on loopback: {error}"))?;
         Ok(Self { program, dir, address, key, running: None })
     }
 
-    /// Starts the relay and waits until it serves.
+    /// Starts the relay and waits until it is listening.
     pub(super) async fn start(&mut self) -> Result<(), Problem> {
         let mut process = Command::new(&self.program)
             .arg("run")
@@ -74,19 +74,19 @@ impl Relay {
         Ok(())
     }
 
-    /// Ends the process as a power cut would.
+    /// Kills the process, like a power failure.
     pub(super) async fn kill(&mut self) -> Result<(), Problem> {
         let mut process = self.running.take().ok_or("no relay is running")?;
         process.kill().await.map_err(|error| format!("the relay: {error}"))
     }
 
-    /// What a node's settings say to use this relay.
+    /// Returns the node settings that select this relay.
     pub(super) fn settings(&self) -> String {
         format!("\n[[relays]]\nurl = \"http://{}\"\nkey = \"{}\"\n", self.address, self.key)
     }
 }
 
-/// `tortalk-relay`, where the build puts it.
+/// Returns the path of `tortalk-relay` next to the current executable.
 fn beside_this_program() -> Result<PathBuf, Problem> {
     let this = std::env::current_exe()
         .map_err(|error| format!("cannot locate this executable: {error}"))?;

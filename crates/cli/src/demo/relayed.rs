@@ -1,4 +1,4 @@
-//! A message for somebody who is away, when nobody is there to carry it.
+//! Relay scene: messages for an offline recipient when no carrier is available.
 
 use tortalk_node::control::protocol::DeliveryState;
 
@@ -6,10 +6,10 @@ use super::actor::{Actor, Problem};
 use super::relay_process::Relay;
 use super::stage::{Sent, Stage, arrived_once, compare, send};
 
-/// Messages that are left at the relay.
+/// Number of messages deposited at the relay.
 const LEFT: usize = 24;
 
-/// Alice and Bob are never on at the same time, and share no contact who is on.
+/// Alice and Bob are never online at the same time, and no mutual contact is online.
 pub(super) async fn play(
     stage: Stage,
     alice: &mut Actor,
@@ -28,7 +28,7 @@ pub(super) async fn play(
     }
     alice.wait_for_relays_of(bob.name, 1).await?;
     bob.wait_for_relays_of(alice.name, 1).await?;
-    // Their new cards for Carol, who is away: each carries that of the other.
+    // Their new cards for Carol, who is offline: each carries the other's.
     for person in [&mut *alice, &mut *bob] {
         person.wait_until_nothing_waits().await?;
     }

@@ -1,4 +1,4 @@
-//! Looking through everything that a relay has on disk for what it must not have.
+//! Searches a relay's files for data that it must not have.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,8 +7,7 @@ use std::path::{Path, PathBuf};
 use data_encoding::{BASE32_NOPAD, BASE64_NOPAD, BASE64URL_NOPAD, Encoding, HEXLOWER, HEXUPPER};
 use memchr::memmem;
 
-/// The encodings in which bytes are looked for, with the bits that a character
-/// stands for.
+/// The encodings to search in, with their bits per character.
 const ENCODINGS: [(&str, &Encoding, usize); 5] = [
     ("hex", &HEXLOWER, 4),
     ("hex", &HEXUPPER, 4),
@@ -17,13 +16,13 @@ const ENCODINGS: [(&str, &Encoding, usize); 5] = [
     ("base64url", &BASE64URL_NOPAD, 6),
 ];
 
-/// Something to look for, in every form that it could have.
+/// A byte string to search for, in all of its encoded forms.
 pub(super) struct Needle {
     pub(super) what: String,
     forms: Vec<(&'static str, Vec<u8>)>,
 }
 
-/// Where something was found.
+/// A search match.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Found {
     pub(super) what: String,
@@ -33,13 +32,12 @@ pub(super) struct Found {
 }
 
 impl Needle {
-    /// Raw, hexadecimal, base32 and base64, wherever in their groups the bytes
-    /// begin.
+    /// Builds the raw, hex, base32 and base64 forms, at every alignment.
     pub(super) fn new(what: impl Into<String>, bytes: &[u8]) -> Self {
         let mut forms = vec![("raw", bytes.to_vec())];
         for (name, encoding, bits) in ENCODINGS {
             let mut seen = BTreeSet::new();
-            // After at most 5 bytes a group begins anew in each of them.
+            // Each encoding's alignment repeats after at most 5 bytes.
             for before in 0..5 {
                 let form = encoded_after(before, bytes, encoding, bits);
                 if seen.insert(form.clone()) {
@@ -53,19 +51,19 @@ impl Needle {
         Self { what: what.into(), forms }
     }
 
-    /// How many forms are looked for.
+    /// Returns the number of forms.
     pub(super) const fn forms(&self) -> usize {
         self.forms.len()
     }
 
-    /// What this looks like after some other bytes, form by form.
+    /// Returns each form's name and encoded bytes.
     pub(super) fn texts(&self) -> impl Iterator<Item = (&'static str, &[u8])> {
         self.forms.iter().map(|(name, form)| (*name, form.as_slice()))
     }
 }
 
-/// The characters that stand for nothing but `bytes` when `before` others come
-/// first and anything after.
+/// Returns the encoded characters that depend only on `bytes`, given `before` preceding bytes and
+/// any following ones.
 fn encoded_after(before: usize, bytes: &[u8], encoding: &Encoding, bits: usize) -> Vec<u8> {
     let mut all = vec![0; before];
     all.extend_from_slice(bytes);
@@ -75,8 +73,8 @@ fn encoded_after(before: usize, bytes: &[u8], encoding: &Encoding, bits: usize) 
     text.get(first..end).unwrap_or_default().to_vec()
 }
 
-/// Looks for every needle in every file under a folder. A folder without a file
-/// is an error: there was nothing to look through.
+/// Searches every file under a directory for every needle. A directory without files is an error,
+/// because nothing would be searched.
 pub(super) fn search(folder: &Path, needles: &[Needle]) -> Result<Vec<Found>, String> {
     let files = files_under(folder)?;
     if files.is_empty() {
@@ -97,7 +95,7 @@ pub(super) fn search(folder: &Path, needles: &[Needle]) -> Result<Vec<Found>, St
     Ok(found)
 }
 
-/// Every regular file, sorted.
+/// Returns all regular files under a directory, sorted.
 pub(super) fn files_under(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let mut files = Vec::new();
     let mut folders = vec![folder.to_owned()];
@@ -123,7 +121,7 @@ mod tests {
 
     const SECRET: &[u8] = b"meet me at the well, half past six";
 
-    /// Every form is found wherever the bytes lie in an encoded text.
+    /// Every form is found at every alignment in an encoded text.
     #[test]
     fn a_secret_is_found_in_every_encoding_at_every_place() {
         let dir = tempfile::tempdir().expect("a folder");

@@ -1,4 +1,4 @@
-//! Where the play is shown, and what its scenes share.
+//! The demo's output and the helpers that its scenes share.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use tortalk_node::control::protocol::{Address, DeliveryState, MessageLine, Reque
 use super::actor::{Actor, Problem};
 use crate::output::{Output, Style};
 
-/// A text that its sender's node has promised to keep.
+/// A text that its sender's node has accepted.
 pub(super) struct Sent {
     pub(super) from: &'static str,
     pub(super) to: &'static str,
@@ -44,7 +44,7 @@ impl Stage {
         self.say(&format!("{} adds {name}", who.name))
     }
 
-    /// Each of the two gets the other's invite.
+    /// Gives each of the two the other's invite.
     pub(super) async fn introduce(self, a: &mut Actor, b: &mut Actor) -> Result<(), Problem> {
         let (of_a, of_b) = (address(a).await?.address, address(b).await?.address);
         self.add(a, of_b, b.name).await?;
@@ -52,7 +52,7 @@ impl Stage {
     }
 }
 
-/// A person's own address, as they would hand it to others.
+/// Returns a user's invite.
 pub(super) async fn address(of: &mut Actor) -> Result<Address, Problem> {
     match of.request(Request::Address).await? {
         Response::Address(address) => Ok(address),
@@ -60,7 +60,7 @@ pub(super) async fn address(of: &mut Actor) -> Result<Address, Problem> {
     }
 }
 
-/// Sends a text and notes that it was promised.
+/// Sends a text and records it as accepted.
 pub(super) async fn send(
     from: &mut Actor,
     to: &'static str,
@@ -72,7 +72,7 @@ pub(super) async fn send(
     Ok(message_id)
 }
 
-/// Both histories against what was promised; both sets of events against both.
+/// Checks both histories against the accepted texts, and the received events against both.
 pub(super) async fn compare(
     stage: Stage,
     a: &mut Actor,
@@ -123,7 +123,7 @@ async fn check_direction(
     Ok(())
 }
 
-/// One copy in the recipient's store, and shown once at most.
+/// Checks that the recipient stored a text exactly once and reported it at most once.
 pub(super) fn arrived_once(
     reader: &Actor,
     there: &[MessageLine],

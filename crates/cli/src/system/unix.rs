@@ -1,4 +1,4 @@
-//! The terminal, key by key.
+//! The Unix terminal.
 
 use std::io;
 
@@ -9,22 +9,22 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use super::{tell, unheard};
 use crate::exit::Failure;
 
-/// Ends when nobody can read standard output any more: the program that started
-/// this one is gone, and may never have an event written to it that would tell.
+/// Completes when stdout has no reader any more. The parent process is then gone, and there may
+/// never be another write to reveal that.
 pub(crate) async fn reader_gone() {
     let gone = tokio::task::spawn_blocking(|| {
         let stdout = std::io::stdout();
         let mut watched = [PollFd::new(&stdout, PollFlags::empty())];
-        // A file is always there, so this waits as long as the process lives.
+        // A regular file never hangs up, so then this blocks for the life of the process.
         while poll(&mut watched, None).is_ok_and(|found| found == 0) {}
     });
-    // The thread cannot crash; if it cannot be had, nobody is waited for.
+    // The thread cannot panic. If it cannot be spawned, never complete.
     if gone.await.is_err() {
         std::future::pending().await
     }
 }
 
-/// Tells when the terminal has another size.
+/// Reports terminal resizes.
 #[derive(Debug)]
 pub(crate) struct Resized(Signal);
 
@@ -38,14 +38,13 @@ impl Resized {
     }
 }
 
-/// How wide the terminal is, where that is known.
+/// Returns the terminal's width, if known.
 pub(crate) fn columns() -> Option<usize> {
     let columns = tcgetwinsize(io::stdout()).ok()?.ws_col;
     (columns > 0).then(|| columns.into())
 }
 
-/// Keys come one by one, and a pasted text is marked as such. Everything is as
-/// before when this is dropped.
+/// Enables raw input and bracketed paste, and restores the terminal on drop.
 #[derive(Debug)]
 pub(crate) struct RawTerminal {
     before: Termios,
@@ -66,7 +65,7 @@ impl RawTerminal {
         Ok(terminal)
     }
 
-    /// Columns and rows.
+    /// Returns the number of columns and rows.
     pub(crate) fn size(&self) -> (usize, usize) {
         match tcgetwinsize(io::stdout()) {
             Ok(size) if size.ws_col > 0 && size.ws_row > 0 => {
@@ -80,7 +79,7 @@ impl RawTerminal {
 impl Drop for RawTerminal {
     fn drop(&mut self) {
         tell("\x1b[?2004l");
-        // A terminal that is gone needs no mending.
+        // A terminal that is gone needs no restoring.
         let _gone = tcsetattr(io::stdin(), OptionalActions::Now, &self.before);
     }
 }

@@ -1,4 +1,4 @@
-//! The console of Windows as a terminal.
+//! The Windows console as a terminal.
 
 use std::io;
 use std::time::Duration;
@@ -8,20 +8,20 @@ use crossterm_winapi::{ConsoleMode, Handle, ScreenBuffer};
 use super::tell;
 use crate::exit::Failure;
 
-/// Keys that are no letters come as they do from a terminal (`ENABLE_VIRTUAL_TERMINAL_INPUT`).
+/// Delivers special keys as terminal sequences (`ENABLE_VIRTUAL_TERMINAL_INPUT`).
 const KEYS: u32 = 0x0200;
-/// What a terminal understands is understood (`ENABLE_PROCESSED_OUTPUT`,
-/// `ENABLE_WRAP_AT_EOL_OUTPUT`, `ENABLE_VIRTUAL_TERMINAL_PROCESSING`).
+/// Enables terminal output sequences (`ENABLE_PROCESSED_OUTPUT`, `ENABLE_WRAP_AT_EOL_OUTPUT`,
+/// `ENABLE_VIRTUAL_TERMINAL_PROCESSING`).
 const SEQUENCES: u32 = 0x0001 | 0x0002 | 0x0004;
-/// How often it is looked whether the console has another size.
+/// Polling interval for the console size.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 
-/// A pipe that nobody reads is found out when something is written to it.
+/// Never completes: a closed pipe is only detected on the next write.
 pub(crate) async fn reader_gone() {
     std::future::pending().await
 }
 
-/// Tells when the console has another size. The system does not, so it is looked at.
+/// Reports console resizes by polling, because the OS does not signal them.
 #[derive(Debug)]
 pub(crate) struct Resized(Option<(usize, usize)>);
 
@@ -38,7 +38,7 @@ impl Resized {
     }
 }
 
-/// How wide the console is, where that is known.
+/// Returns the console's width, if known.
 pub(crate) fn columns() -> Option<usize> {
     size().map(|(columns, _)| columns)
 }
@@ -48,8 +48,7 @@ fn size() -> Option<(usize, usize)> {
     Some((usize::try_from(size.width).ok()? + 1, usize::try_from(size.height).ok()? + 1))
 }
 
-/// Keys come one by one, and a pasted text is marked as such. Everything is as
-/// before when this is dropped.
+/// Enables raw input and bracketed paste, and restores the console on drop.
 #[derive(Debug)]
 pub(crate) struct RawTerminal {
     before: [(ConsoleMode, u32); 2],
@@ -73,7 +72,7 @@ impl RawTerminal {
         Ok(terminal)
     }
 
-    /// Columns and rows.
+    /// Returns the number of columns and rows.
     pub(crate) fn size(&self) -> (usize, usize) {
         size().unwrap_or((80, 24))
     }
@@ -83,7 +82,7 @@ impl Drop for RawTerminal {
     fn drop(&mut self) {
         tell("\x1b[?2004l");
         for (console, mode) in &self.before {
-            // A console that is gone needs no mending.
+            // A console that is gone needs no restoring.
             let _gone = console.set_mode(*mode);
         }
     }

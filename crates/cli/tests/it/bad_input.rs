@@ -1,8 +1,8 @@
-//! Whatever a profile, a person or a peer brings: one exact line, one exit code,
-//! and the profile as it was, byte for byte.
+//! Any bad input from a profile, user or peer must produce one exact error line and exit code, and
+//! leave the profile unchanged byte for byte.
 //!
-//! A row that cannot be shown on this machine says so on standard error and is
-//! counted; everything else is a fault.
+//! A case that cannot run on this host is reported on stderr and counted. Anything else is a
+//! failure.
 
 mod clock;
 mod disk;
@@ -12,17 +12,17 @@ mod typing;
 
 use crate::common::Profile;
 
-/// One row: what was done to the profile is done already.
+/// One test case. The profile has already been tampered with.
 struct Row<'a> {
     what: &'a str,
     arguments: &'a [&'a str],
     code: i32,
-    /// Behind `tortalk: `; `{dir}` stands for the profile's folder.
+    /// The expected text after `tortalk: `; `{dir}` stands for the profile directory.
     line: &'a str,
 }
 
 impl Row<'_> {
-    /// Runs it and holds it to its line, its code and the profile's bytes.
+    /// Runs the case and checks its line, exit code and the profile's bytes.
     #[track_caller]
     fn check(&self, profile: &Profile<'_>) {
         let before = profile.files();

@@ -1,4 +1,4 @@
-//! `tortalk chat`, on a terminal and line by line.
+//! Tests for `tortalk chat`, on a terminal and piped.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::process::{Child, ChildStdin, Command, Stdio};
@@ -11,7 +11,7 @@ use tortalk_testkit::holds;
 
 use crate::common::{Home, PATIENCE, ends, linked, strangers, two};
 
-/// A chat that takes lines; what it prints is read meanwhile.
+/// A piped chat process whose output is read concurrently.
 struct Chat {
     child: Child,
     typed: ChildStdin,
@@ -42,7 +42,7 @@ impl Chat {
         while !self.lines.recv_timeout(PATIENCE).expect(text).contains(text) {}
     }
 
-    /// Its input ends.
+    /// Closes its stdin and returns the exit code.
     #[track_caller]
     fn ends(self) -> Option<i32> {
         let Self { mut child, typed, lines } = self;
@@ -85,7 +85,7 @@ fn two_who_have_sent_each_other_their_addresses_need_nothing_else() {
     answer.shows(": hello");
     answer.types("hello yourself");
     chat.shows(": hello yourself");
-    // Somebody else asks, and this may be the only window.
+    // A third user sends a request, and this chat may be the only client to show it.
     let carol = home.profile("carol");
     carol.dials(&of_bob);
     let mut of_carol = carol.start();
@@ -121,7 +121,7 @@ fn one_that_cannot_start_a_node_says_so_and_keeps_what_is_typed() {
 fn one_that_starts_a_node_reads_the_passphrase_as_any_command_does() {
     let home = Home::new();
     let (alice, _bob, mut of_bob) = two(&home);
-    // Where the byte-order mark of an editor was taken for a letter.
+    // A passphrase in which an editor's byte-order mark was treated as a character.
     let marked = "\u{feff}correct horse\n";
     std::fs::write(home.path().join("secret"), marked).unwrap();
     alice.set_cheap_passphrase(marked.trim_end());
@@ -154,7 +154,7 @@ fn it_delivers_lines_before_it_ends() {
     }
     assert_eq!(node.event("received")["message"]["text"], "one");
     assert_eq!(node.event("received")["message"]["text"], "/two");
-    // What was shown is read.
+    // Shown messages are marked as read.
     alice.run(&["chat", "Bob"]).ok();
     assert_eq!(alice.json(&["status"])[0]["unread"], 0);
     assert_eq!(node.stop(), Some(0));
@@ -188,7 +188,7 @@ fn every_line_of_a_file_is_sent_or_named() {
     for text in ["one", "/etc/hosts", "/ a comment", "last"] {
         assert_eq!(node.event("received")["message"]["text"], text);
     }
-    // Programs are told the same.
+    // JSON output reports the same.
     let done = alice.run_with_input(&["chat", "Bob", "--json"], b"more\n\xff\n");
     assert_eq!(done.code, Some(65));
     let lines = done.stdout.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
@@ -198,13 +198,13 @@ fn every_line_of_a_file_is_sent_or_named() {
         (&refused[0]["line"], &refused[0]["error"]["kind"]),
         (&json!(2), &json!("unusable"))
     );
-    // Text with a NUL behind each letter is not what anybody means.
+    // UTF-16 input is rejected rather than sent with a NUL after each letter.
     let done = alice.run_with_input(&["chat", "Bob"], b"\xff\xfea\0\n\0b\0\n\0");
     done.fails(
         65,
         "the input is not valid UTF-8: convert it to UTF-8; nothing was sent from line 1 onwards",
     );
-    // Whoever ends it before the last line is told, too.
+    // Stopping before the last line is reported too.
     let mut chat = Chat::start(alice.command(&["chat", "Bob"]));
     chat.types(&"x".repeat(70_000));
     chat.shows("Line 1 was not sent");
@@ -228,7 +228,7 @@ fn it_shows_each_of_many_texts_that_come_at_once() {
     writeln!(typed, "first").unwrap();
     assert!(shown.next().unwrap().unwrap().contains("first"));
 
-    // It sleeps while they come, and is to ask for something when it wakes.
+    // It is suspended while they arrive, and has a request to make when it resumes.
     rustix::process::kill_process(pid, Signal::STOP).unwrap();
     writeln!(typed, "second").unwrap();
     let texts: Vec<String> = (0..TEXTS).map(|number| format!("text {number}.")).collect();
@@ -272,12 +272,12 @@ fn it_draws_states_in_their_place() {
     terminal.shows("> ");
     terminal.types("hellp\x7fo wörld\r".as_bytes());
     terminal.shows("hello wörld  [On Bob's device]");
-    // What is written in another window stands here too.
+    // Messages sent from another client appear here too.
     alice.run(&["send", "Bob", "from elsewhere"]).ok();
     terminal.shows("from elsewhere  [");
     terminal.types(b"/quit\r");
     assert_eq!(ends(&mut child), Some(0));
-    // The state was drawn over the one before: the row was gone back to.
+    // The state was redrawn in place: the cursor moved back up to its row.
     assert!(terminal.seen.contains("\x1b[1A\x1b[J"), "{:?}", terminal.seen);
     assert_eq!(node.event("received")["message"]["text"], "hello wörld");
     let after = rustix::termios::tcgetattr(&terminal.ours).unwrap();
@@ -295,18 +295,18 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
     terminal.types("wörd\x1b[D".as_bytes());
     terminal.shows("> wör\x1b7d\x1b8");
     node.ask(json!({"do": "send", "to": "Alice", "text": "meanwhile"}));
-    // The terminal makes one more of the end of the line.
+    // The terminal adds another carriage return to the line ending.
     terminal.shows("meanwhile\r\r\n> wör\x1b7d\x1b8");
     terminal.types(b"l\x01hello \r");
     assert_eq!(node.event("received")["message"]["text"], "hello wörld");
 
-    // What looks like a command is asked about.
+    // An unknown command needs confirmation.
     terminal.types(b"/etc/hosts\r");
     terminal.shows("/etc/hosts is not a command: press Enter again to send it as a message");
     terminal.types(b"\r");
     assert_eq!(node.event("received")["message"]["text"], "/etc/hosts");
 
-    // An earlier line comes back, and so does what Ctrl-C took away.
+    // An earlier line can be recalled, as can one cleared by Ctrl-C.
     terminal.types(b"\x1b[A\x1b[A, again\r");
     assert_eq!(node.event("received")["message"]["text"], "hello wörld, again");
     terminal.types(b"never sent");
@@ -318,7 +318,7 @@ fn a_line_is_edited_while_messages_come_and_nothing_of_it_is_lost() {
     terminal.types(b"\x15\x03");
     assert_eq!(ends(&mut child), Some(0));
     assert_eq!((of_alice.stop(), node.stop()), (Some(0), Some(0)));
-    // It was in memory alone.
+    // It was never written to disk.
     for (file, bytes) in alice.files() {
         assert!(!holds(&bytes, b"never sent"), "{}", file.display());
     }
@@ -343,7 +343,7 @@ fn whoever_quits_ends_no_node_that_another_window_cannot_replace() {
     assert_eq!(of_bob.stop(), Some(0));
 }
 
-/// The other end of a pseudo-terminal.
+/// The master side of a pseudo-terminal.
 struct Terminal {
     ours: std::fs::File,
     before: rustix::termios::Termios,
@@ -351,7 +351,7 @@ struct Terminal {
 }
 
 impl Terminal {
-    /// Starts a program on it.
+    /// Starts a process on it.
     fn run(mut command: Command) -> (Self, Child) {
         use rustix::pty::{OpenptFlags, grantpt, ptsname, unlockpt};
         let ours = rustix::pty::openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
@@ -387,7 +387,7 @@ impl Terminal {
             }
             let mut bytes = [0; 4096];
             let read = self.ours.read(&mut bytes).unwrap();
-            // A character that is cut in two is not looked for.
+            // No test looks for a character that is split across reads.
             self.seen.push_str(&String::from_utf8_lossy(&bytes[..read]));
         }
     }

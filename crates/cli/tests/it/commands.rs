@@ -1,4 +1,4 @@
-//! What each command does, prints and exits with.
+//! Tests for each command's effect, output and exit code.
 
 use std::fs;
 use std::io::Read as _;
@@ -39,14 +39,14 @@ fn a_profile_by_name_lies_in_the_platforms_folder() {
     by_variable.env("TORTALK_PROFILE", "second");
     let address = Outcome::of(by_variable).ok().stdout;
     assert!(made.stdout.contains(address.trim()));
-    // The file has the name once, and the examples of all else.
+    // The file contains the name once, and examples of all other settings.
     let named = home.run(&["--profile", "named", "init", "--name", "Bob"]).ok();
     let settings = home.path().join("data/torTalk/named/settings.toml");
     let settings = fs::read_to_string(settings).expect(&named.stdout);
     let names: Vec<&str> = settings.lines().filter(|line| line.contains("username")).collect();
     assert_eq!(names, ["username = \"Bob\""]);
     assert!(settings.contains("# tcp_port = "), "{settings}");
-    // The default is another one, and a name is no path.
+    // The default profile is a different one, and a name is not a path.
     let default = home.path().join("data/torTalk/default");
     let line = format!("{}: no profile found: create one with `tortalk init`", default.display());
     home.run(&["address"]).fails(3, &line);
@@ -71,7 +71,7 @@ fn address_as_text_and_as_a_code() {
     let coloured = profile.run(&["address", "--qr", "--color", "always"]).ok().stdout;
     assert!(coloured.contains("\x1b["));
     assert_eq!(keys(&profile.json(&["address"])[0]), ["address", "bare", "identity"]);
-    // Another one, and the person is the same.
+    // A new invite for the same identity.
     let before = profile.run(&["address"]).ok().stdout;
     let renewed = profile.run(&["address", "--new"]).ok().stdout;
     assert_ne!(renewed, before);
@@ -108,7 +108,7 @@ fn a_name_is_one_person_however_it_is_typed() {
         assert_eq!(found.len(), 1, "{word}");
         assert_eq!(found[0]["identity"], jurgen.identity());
     }
-    // Joiners give letters their form; in Latin ones they would only hide.
+    // Joiners shape letters in some scripts; in Latin names they would only be hidden characters.
     alice.run(&["contacts", "rename", "bob", "علی\u{200c}رضا"]).ok();
     alice.run(&["contacts", "unblock", "علیرضا"]).ok();
     let line =
@@ -164,11 +164,11 @@ fn a_card_travels_as_a_file() {
     let contact = &bob.json(&["contacts"])[0];
     assert_eq!(contact["name"], "alice");
     assert_eq!(contact["has_card"], true);
-    // Nobody's file is overwritten.
+    // An existing file is not overwritten.
     alice
         .run(&["contacts", "export-card", "alice.card"])
         .fails(65, "alice.card: the file already exists: choose another name");
-    // Lines of any length do, as spec/identity.md, section 6.5, says.
+    // Lines of any length are accepted (spec/identity.md, section 6.5).
     let printed = alice.run(&["contacts", "export-card"]).ok().stdout.replace('\n', "");
     let lines: Vec<&[u8]> = printed.as_bytes().chunks(9).collect();
     let carol = home.profile("carol");
@@ -228,7 +228,7 @@ fn the_passphrase_comes_from_a_file_and_a_running_node_needs_none() {
     profile.has_passphrase("first one");
     profile.run(&["--passphrase-file", "one", "status"]).ok();
     profile.run_with_input(&["--passphrase-file", "-", "status"], b"first one\n").ok();
-    // Saved by an editor that puts a byte-order mark in front.
+    // Saved by an editor that prepends a byte-order mark.
     fs::write(home.path().join("marked"), "\u{feff}first one\r\n").unwrap();
     profile.run(&["--passphrase-file", "marked", "status"]).ok();
     let mut by_variable = profile.command(&["status"]);

@@ -1,4 +1,4 @@
-//! The program as a real process, on profiles that are thrown away.
+//! Helpers that run the real binary on temporary profiles.
 
 pub(crate) mod disk;
 pub(crate) mod liar;
@@ -16,16 +16,16 @@ use serde_json::{Value, json};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{self, Argon2Cost, Passphrase};
 
-/// Long enough for a machine with much else to do.
+/// Timeout for waits; long enough for a busy host.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Nothing leaves loopback, and nobody is found.
+/// Settings that restrict a node to loopback and disable discovery.
 pub(crate) const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 
-/// A home folder of its own.
+/// A temporary home directory.
 pub(crate) struct Home(tempfile::TempDir);
 
-/// What a command came to.
+/// A command's exit code and output.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Outcome {
     pub(crate) code: Option<i32>,
@@ -42,14 +42,14 @@ impl Home {
         self.0.path()
     }
 
-    /// A profile that is made already, alone on loopback.
+    /// Creates an initialised profile, isolated on loopback.
     pub(crate) fn profile(&self, name: &str) -> Profile<'_> {
         let profile = self.folder(name);
         profile.run(&["init", "--name", name]).ok();
         profile
     }
 
-    /// Settings without a profile.
+    /// Creates a profile directory with only settings.
     pub(crate) fn folder(&self, name: &str) -> Profile<'_> {
         let dir = self.path().join(name);
         fs::create_dir_all(&dir).unwrap();
@@ -57,7 +57,7 @@ impl Home {
         Profile { home: self, dir }
     }
 
-    /// The program with nothing of the tester's own around it.
+    /// Returns a command for the binary, isolated from the tester's environment.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_tortalk"));
         for variable in ["TORTALK_PROFILE", "TORTALK_PASSPHRASE_FILE", "NO_COLOR", "RUST_LOG"] {
@@ -78,14 +78,14 @@ impl Home {
     }
 }
 
-/// A profile's folder.
+/// A profile directory.
 pub(crate) struct Profile<'h> {
     home: &'h Home,
     pub(crate) dir: PathBuf,
 }
 
 impl<'h> Profile<'h> {
-    /// A folder that may not be there.
+    /// Refers to a directory that may not exist.
     pub(crate) fn at(home: &'h Home, name: &str) -> Self {
         Self::of(home, home.path().join(name))
     }
@@ -96,13 +96,13 @@ impl<'h> Profile<'h> {
 }
 
 impl Profile<'_> {
-    /// Gives it a passphrase that costs next to nothing: one that the program sets takes half a
-    /// second at each opening.
+    /// Sets a passphrase with minimal key derivation cost. One set by the binary takes half a
+    /// second on each open.
     pub(crate) fn set_cheap_passphrase(&self, text: &str) {
         self.put_cheaply(None, text);
     }
 
-    /// Sees that this is its passphrase, and lets it cost next to nothing from now on.
+    /// Asserts that this is the passphrase, and lowers its key derivation cost to the minimum.
     pub(crate) fn has_passphrase(&self, text: &str) {
         assert!(profile::open(&self.dir, None).is_err(), "it opens without one");
         self.put_cheaply(Passphrase::new(text.into()), text);
@@ -134,12 +134,12 @@ impl Profile<'_> {
         let mut command = self.command(arguments);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
-        // A program that reads nothing closes its end.
+        // A process that reads nothing closes its end.
         let _unread = child.stdin.take().unwrap().write_all(input);
         Outcome::at_end_of(child)
     }
 
-    /// A command's objects, one per line.
+    /// Runs a command and returns its JSON objects, one per line.
     pub(crate) fn json(&self, arguments: &[&str]) -> Vec<Value> {
         let mut all = arguments.to_vec();
         all.push("--json");
@@ -159,17 +159,17 @@ impl Profile<'_> {
         self.run(&["contacts", "add", &other.address(), "--name", name]).ok();
     }
 
-    /// Writes the settings anew: alone, but for `more`.
+    /// Rewrites the settings: the isolated defaults plus `more`.
     pub(crate) fn settings(&self, more: &str) {
         fs::write(self.dir.join("settings.toml"), format!("{ALONE}{more}")).unwrap();
     }
 
-    /// Writes the settings anew: alone, but for this node, which it dials.
+    /// Rewrites the settings so that the profile dials only this node.
     pub(crate) fn dials(&self, node: &Running) {
         self.settings(&format!("peers = [\"127.0.0.1:{}\"]\n", node.port));
     }
 
-    /// A node on it.
+    /// Starts a node on the profile.
     pub(crate) fn start(&self) -> Running {
         self.start_with(&["run", "--json"])
     }
@@ -178,7 +178,7 @@ impl Profile<'_> {
         Running::start(self.command(arguments))
     }
 
-    /// Every file's bytes, but for what belongs to a running process.
+    /// Returns the contents of every file, except those that belong to a running process.
     pub(crate) fn files(&self) -> BTreeMap<PathBuf, Vec<u8>> {
         let mut files = BTreeMap::new();
         collect(&self.dir, &mut files);
@@ -194,7 +194,7 @@ fn collect(dir: &Path, files: &mut BTreeMap<PathBuf, Vec<u8>>) {
             collect(&path, files);
         } else if !matches!(name, "lock" | "control.sock") && !name.ends_with("-shm") {
             let bytes = fs::read(&path).unwrap();
-            // A log that nothing was written to is as good as none.
+            // An empty write-ahead log is equivalent to none.
             if !(name.ends_with("-wal") && bytes.is_empty()) {
                 files.insert(path.clone(), bytes);
             }
@@ -203,21 +203,21 @@ fn collect(dir: &Path, files: &mut BTreeMap<PathBuf, Vec<u8>>) {
 }
 
 impl Outcome {
-    /// Runs a command to its end.
+    /// Runs a command to completion.
     #[track_caller]
     pub(crate) fn of(mut command: Command) -> Self {
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         Self::at_end_of(command.spawn().unwrap())
     }
 
-    /// Waits for a process, but not for ever.
+    /// Waits for a process, with a timeout.
     #[track_caller]
     pub(crate) fn at_end_of(child: Child) -> Self {
         let pid = rustix::process::Pid::from_child(&child);
         let (sender, output) = channel();
         std::thread::spawn(move || sender.send(child.wait_with_output()));
         let Ok(output) = output.recv_timeout(PATIENCE) else {
-            // It is not waited for yet, so the number is still its own.
+            // It has not been reaped, so the process id is still its own.
             let _ended = rustix::process::kill_process(pid, rustix::process::Signal::KILL);
             panic!("the program does not end");
         };
@@ -229,22 +229,21 @@ impl Outcome {
         }
     }
 
-    /// It did what it was asked to, without a word of complaint.
+    /// Asserts success with empty stderr.
     #[track_caller]
     pub(crate) fn ok(self) -> Self {
         assert_eq!((self.code, &*self.stderr), (Some(0), ""), "{}", self.stdout);
         self
     }
 
-    /// It failed with this code and this line.
+    /// Asserts failure with this exit code and error line.
     #[track_caller]
     pub(crate) fn fails(&self, code: i32, line: &str) {
         assert_eq!((self.code, &*self.stderr), (Some(code), &*format!("tortalk: {line}\n")));
     }
 }
 
-/// Two who have accepted each other; Bob's node runs and Alice's settings name
-/// its port.
+/// Returns two mutual contacts. Bob's node is running, and Alice's settings name its port.
 pub(crate) fn two(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
@@ -254,7 +253,7 @@ pub(crate) fn two(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
     (alice, bob, node)
 }
 
-/// As [`two`], and Alice's node runs too and has found Bob's, which is the last.
+/// Like [`two`], with Alice's node also running and linked. Bob's node is the last value.
 pub(crate) fn linked(home: &Home) -> (Profile<'_>, Profile<'_>, Running, Running) {
     let (alice, bob, of_bob) = two(home);
     let of_alice = alice.start();
@@ -262,7 +261,7 @@ pub(crate) fn linked(home: &Home) -> (Profile<'_>, Profile<'_>, Running, Running
     (alice, bob, of_alice, of_bob)
 }
 
-/// As [`two`], of whom nobody has heard of the other.
+/// Like [`two`], but the two do not know each other.
 pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     let node = bob.start();
@@ -270,7 +269,7 @@ pub(crate) fn strangers(home: &Home) -> (Profile<'_>, Profile<'_>, Running) {
     (alice, bob, node)
 }
 
-/// The exit code of a process that ends soon.
+/// Returns the exit code of a process that is about to exit.
 #[track_caller]
 pub(crate) fn ends(child: &mut Child) -> Option<i32> {
     let until = Instant::now() + PATIENCE;
@@ -319,7 +318,7 @@ impl Running {
         self.child.id()
     }
 
-    /// The next line that is wanted; others before it are dropped.
+    /// Returns the next matching line, discarding earlier ones.
     #[track_caller]
     pub(crate) fn line(&self, what: &str, mut wanted: impl FnMut(&Value) -> bool) -> Value {
         let until = Instant::now() + PATIENCE;
@@ -339,12 +338,12 @@ impl Running {
         self.line(name, |line| line["event"] == name)
     }
 
-    /// Whether no line of this kind comes any more, the program having ended.
+    /// Returns all remaining lines, once the process has exited.
     pub(crate) fn rest(&self) -> Vec<Value> {
         self.lines.iter().collect()
     }
 
-    /// Sends a request; the answer, `ok` or `error`.
+    /// Sends a request and returns the response, `ok` or `error`.
     #[track_caller]
     pub(crate) fn ask(&mut self, mut request: Value) -> Value {
         self.last_id += 1;
@@ -358,7 +357,7 @@ impl Running {
         rustix::process::kill_process(pid, signal).unwrap();
     }
 
-    /// Ends it as a service manager does; its exit code.
+    /// Stops the node as a service manager would, and returns its exit code.
     pub(crate) fn stop(&mut self) -> Option<i32> {
         self.signal(rustix::process::Signal::TERM);
         self.wait()
@@ -375,7 +374,7 @@ impl Running {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // It may already have exited.
         let _ended = self.child.kill();
         let _ended = self.child.wait();
     }

@@ -1,9 +1,9 @@
-//! Ten faults, each brought about on a network of this test's own; the first
-//! line of `tortalk doctor` has to be the one that docs/doctor.md has for it.
+//! Ten failures, each induced on a network private to the test. The first line of `tortalk doctor`
+//! must be the one that docs/doctor.md lists for it.
 //!
-//! Each test begins with the same people on the same network and "everything
-//! looks right", and ends so when the fault is taken out again and nothing else
-//! is changed. So it is the fault that makes the line.
+//! Each test starts with the same users on the same network and "everything looks right", and ends
+//! that way once the failure is removed with nothing else changed. This shows that the failure
+//! causes the line.
 
 mod asking;
 mod certificates;

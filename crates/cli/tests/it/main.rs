@@ -1,4 +1,4 @@
-//! The program as people start it: real processes on profiles that are thrown away.
+//! Integration tests: the real binary on temporary profiles.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod bad_input;

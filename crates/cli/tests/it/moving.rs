@@ -1,4 +1,4 @@
-//! The commands of docs/moving.md, as they stand there.
+//! Runs the commands of docs/moving.md verbatim.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::common::{Home, Outcome, Profile};
 
-/// The commands below a heading, one text for each place where they are typed.
+/// Returns the commands under a heading, one script per computer.
 fn commands(heading: &str) -> Vec<String> {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/moving.md");
     let text = fs::read_to_string(path).unwrap();
@@ -18,7 +18,7 @@ fn commands(heading: &str) -> Vec<String> {
     blocks.map(|block| block.split("```").next().unwrap().to_owned()).collect()
 }
 
-/// Types commands at a computer: whoever's home it is has torTalk installed.
+/// Runs commands in a home directory whose user has torTalk installed.
 #[track_caller]
 fn type_in(home: &Home, commands: &str) -> Outcome {
     let programs = Path::new(env!("CARGO_BIN_EXE_tortalk")).parent().unwrap().to_owned();
@@ -33,7 +33,7 @@ fn type_in(home: &Home, commands: &str) -> Outcome {
     Outcome::of(shell).ok()
 }
 
-/// The profile that is there without a name.
+/// Returns the default profile.
 fn usual(home: &Home) -> Profile<'_> {
     Profile::of(home, home.path().join(".local/share/torTalk/default"))
 }

@@ -1,4 +1,4 @@
-//! "My device is lost" and "my key was stolen", as people type it.
+//! Tests for recovery from a lost device and a stolen key, as a user types it.
 
 use std::fs;
 
@@ -6,13 +6,13 @@ use serde_json::Value;
 
 use crate::common::{Home, Profile, Running};
 
-/// Makes a profile; the code on its sheet.
+/// Creates a profile and returns its recovery code.
 fn made(profile: &Profile<'_>, name: &str) -> String {
     let made = profile.json(&["init", "--name", name]);
     made[0]["recovery_code"].as_str().unwrap().to_owned()
 }
 
-/// Both run, and the first finds the second, whose node is the last.
+/// Starts both nodes, with the first dialling the second. The second's node is the last value.
 fn together(alice: &Profile<'_>, bob: &Profile<'_>) -> (Running, Running) {
     let of_bob = bob.start();
     alice.dials(&of_bob);
@@ -41,7 +41,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     let before = alice.identity();
 
-    // Errors are named, and change nothing.
+    // Errors are reported and change nothing.
     let stolen = |typed: &str| alice.run_with_input(&["recovery", "stolen"], typed.as_bytes());
     let line = "a recovery code has 32 characters in 8 groups of 4, but this one has 4: enter the \
                 whole code";
@@ -74,7 +74,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert!(texts(&bob, "Alice").ends_with(&["after".to_owned(), "and back".to_owned()]));
     assert!(texts(&alice, "Bob").contains(&"before".to_owned()));
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
-    // The old sheet is of no use any more.
+    // The old sheet is no longer valid.
     let line = "this recovery code belongs to another profile: check that you have the right \
                 recovery sheet";
     alice.run_with_input(&["recovery", "check"], code.as_bytes()).fails(65, line);
@@ -88,7 +88,7 @@ fn a_lost_device_is_replaced_with_the_sheet_alone() {
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
     let (mut of_alice, mut of_bob) = together(&alice, &bob);
-    // What is confirmed was answered by her card.
+    // A confirmed delivery means that her card has been exchanged.
     alice.run(&["send", "Bob", "before"]).ok();
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     let (before, address) = (alice.identity(), alice.address());

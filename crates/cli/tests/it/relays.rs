@@ -1,4 +1,4 @@
-//! Relays of the settings, as people and programs see them.
+//! Tests for configured relays, in text and JSON output.
 
 use std::fs;
 use std::io::{Read as _, Write as _};
@@ -20,7 +20,7 @@ use crate::common::{ALONE, Home, PATIENCE, Profile};
 
 const SECRET: [u8; 32] = [0x77; 32];
 
-/// A relay on loopback; gone when dropped.
+/// A relay on loopback, stopped on drop.
 struct Serving {
     runtime: Option<Runtime>,
     address: SocketAddr,
@@ -57,15 +57,15 @@ impl Drop for Serving {
     }
 }
 
-/// Somebody who answers, but with something else.
+/// Starts a server that answers but is not a relay.
 fn something_else() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
         for mut stream in listener.incoming().map_while(Result::ok) {
             std::thread::spawn(move || {
-                // Once the question has come: before, the connection would only seem
-                // to break.
+                // Reply only after the request has arrived. Earlier, the connection would just look
+                // broken.
                 let _asked = stream.read_exact(&mut [0; 100]);
                 let _said = stream.write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n");
                 let _heard = stream.read_to_end(&mut Vec::new());
@@ -80,7 +80,7 @@ fn nobody() -> String {
     format!("http://{}", listener.local_addr().unwrap())
 }
 
-/// How it stands with the relays when it is known of all of them.
+/// Returns the relays' status once it is known for all of them.
 #[track_caller]
 fn settled(profile: &Profile<'_>) -> Vec<Value> {
     let until = Instant::now() + PATIENCE;
@@ -94,11 +94,11 @@ fn settled(profile: &Profile<'_>) -> Vec<Value> {
     }
 }
 
-/// What the doctor says of relays, without marks.
+/// Returns doctor's lines about relays, with normalised whitespace.
 fn relay_lines(profile: &Profile<'_>, code: i32) -> Vec<String> {
     let looks = profile.run(&["doctor"]);
     assert_eq!((looks.code, &*looks.stderr), (Some(code), ""), "{}", looks.stdout);
-    // What was found stands indented below the first line.
+    // The findings are indented below the first line.
     let found = looks.stdout.lines().filter(|line| line.starts_with("  "));
     let lines = found.filter(|line| line[..line.len().min(14)].contains("relay"));
     lines.map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
@@ -147,7 +147,7 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
         .map(|(mark, words)| format!("{mark} relay relay {words}"))
         .collect();
     assert_eq!(relay_lines(&profile, 1), said);
-    // The first wrong one is what it begins with.
+    // The output starts with the first problem.
     assert_eq!(
         profile.run(&["doctor"]).stdout.lines().next(),
         Some(&*format!("relay {}", words[1]))
@@ -162,7 +162,7 @@ fn doctor_and_status_say_how_it_stands_with_each_relay() {
 fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     let home = Home::new();
     let relay = Serving::start();
-    // Settings that were there before the profile, as somebody hands them out.
+    // Settings that predate the profile, such as ones distributed by an administrator.
     let folder = home.folder("p");
     folder.settings(&format!("[[relays]]\nurl = \"{}\"\n", relay.url()));
     let made = folder.run(&["init"]).ok().stdout;
@@ -183,7 +183,7 @@ fn an_address_names_a_relay_or_says_what_keeps_it_out() {
     );
     assert_eq!((alone.code, alone.stderr), (Some(0), line));
     assert!(alone.stdout.starts_with("mesh:") && alone.stdout.lines().count() == 1);
-    // For somebody on the same network it needs none.
+    // A bare invite, for the same network, needs no relay.
     other.run(&["address", "--bare"]).ok();
 }
 
@@ -203,12 +203,12 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
     assert_eq!(alice.run(&["relays"]).ok().stdout, format!("{} is up\n", relay.url()));
     assert!(bob.run(&["relays"]).ok().stdout.starts_with(&format!("{}\n", relay.url())));
     assert_eq!(alice.json(&["relays", "list"])[0]["state"], "up");
-    // They are on no network together.
+    // They share no network.
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
     let sent = bob.run(&["send", "Alice", "over the relay", "--wait", "25"]).ok().stdout;
     assert_eq!(sent, "On Alice's device\n");
-    // The request came as a message, too.
+    // The contact request also arrived as a message.
     while node.event("received")["message"]["text"] != "over the relay" {}
     alice.run(&["relays", "remove", &relay.url()]).ok();
     assert_eq!(alice.json(&["relays"]), [] as [Value; 0]);
@@ -227,7 +227,7 @@ fn a_relay_that_is_not_private_or_goes_by_another_name_is_said_to_be_so() {
     let named = format!("http://localhost:{}", relay.address.port());
     profile.settings(&format!("[[relays]]\nurl = \"{secured}\"\n[[relays]]\nurl = \"{named}\"\n"));
     let node = profile.start();
-    // Its key is not known, so nobody but its events could tell.
+    // Its key is unknown, so only its events can report this.
     let down = [node.event("relay_down"), node.event("relay_down")];
     let state_of = |url: &str| &down.iter().find(|down| down["url"] == url).unwrap()["state"];
     assert_eq!(
@@ -260,7 +260,7 @@ fn events_say_when_a_relay_comes_and_goes() {
     profile.settings(&format!("\n[[relays]]  # mine\nurl = \"{url}\"  # here\n\n# the end\n"));
     let mut node = profile.start();
     assert_eq!(node.event("relay_up")["url"], url);
-    // Its key was pinned, and every other byte stays.
+    // Its key was pinned, and the rest of the file is unchanged.
     let key = RelaySecret::from_seed(SECRET).public();
     let now = fs::read_to_string(profile.dir.join("settings.toml")).unwrap();
     let pinned = format!("[[relays]]  # mine\nurl = \"{url}\"  # here\nkey = \"{key}\"\n");
@@ -269,7 +269,7 @@ fn events_say_when_a_relay_comes_and_goes() {
     let down = node.event("relay_down");
     assert_eq!((&down["url"], &down["state"]), (&url.into(), &"unreachable".into()));
     assert_eq!(node.stop(), Some(0));
-    // What is known already is not told again.
+    // A known state is not reported again.
     let rest = node.rest();
     assert!(!rest.iter().any(|line| line["event"] == "relay_down"), "{rest:?}");
 }

@@ -1,5 +1,5 @@
-//! What people stored with a released build opens, whole: `released/0751eda.tar.gz` was made by
-//! the programs of that commit, with what they printed of it (store schema 1, relay schema 1).
+//! Data stored by released builds opens intact. `released/0751eda.tar.gz` was created by the
+//! binaries of that commit and includes their output (store schema 1, relay schema 1).
 //! `released/b7452f4.tar.gz` adds recovery sheets and a note (store schema 4).
 
 use std::fs;
@@ -13,7 +13,7 @@ use tortalk_relay::store::{Backend as _, Reader as _};
 
 use crate::common::{Home, Outcome, Profile};
 
-/// The folders as they were, with their modes.
+/// Unpacks the directories with their original modes.
 fn unpacked() -> Home {
     unpack("0751eda")
 }
@@ -28,7 +28,7 @@ fn unpack(commit: &str) -> Home {
     home
 }
 
-/// Whether all that the released build said is said still.
+/// Asserts that the output still contains everything that the released build printed.
 #[track_caller]
 fn says_the_same(profile: &Profile<'_>, arguments: &[&str], released: &Path) {
     let now = profile.json(arguments);
@@ -50,7 +50,7 @@ fn profiles_have_the_same_texts_states_and_people() {
     says_the_same(&alice, &["history"], &dir("alice.history"));
     says_the_same(&alice, &["contacts", "list"], &dir("alice.contacts"));
     says_the_same(&alice, &["requests", "list"], &dir("alice.requests"));
-    // What was stored by another build is found by today's rules.
+    // Messages stored by another build are searchable under the current rules.
     for word in ["grüße", "GRU\u{308}SSE"] {
         assert_eq!(alice.json(&["history", "--search", word]).len(), 5, "{word}");
     }
@@ -58,7 +58,7 @@ fn profiles_have_the_same_texts_states_and_people() {
     let passphrase = dir("passphrase.txt");
     let unlocked = ["history", "--passphrase-file", passphrase.to_str().unwrap()];
     says_the_same(&bob, &unlocked, &dir("bob.history"));
-    // Once more, now that the store is one of today's.
+    // Again, now that the store has been migrated.
     says_the_same(&alice, &["history"], &dir("alice.history"));
     let carol = Profile::of(&home, dir("carol"));
     assert!(!carol.json(&["contacts", "list"]).is_empty());
@@ -103,6 +103,6 @@ fn a_relay_has_its_mailboxes_and_envelopes() {
     let home = unpacked();
     let backend = SqliteBackend::open(&home.path().join("relay"), &mut OsEntropy).unwrap();
     let totals = backend.reader().unwrap().totals().unwrap();
-    // Two of each of three people, and three envelopes that wait for Bob.
+    // Two mailboxes for each of three users, and three envelopes waiting for Bob.
     assert_eq!((totals.mailboxes, totals.bytes), (6, 5_211));
 }

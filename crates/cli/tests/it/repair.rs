@@ -1,4 +1,4 @@
-//! From a damaged profile to one that works, by the steps that its errors name.
+//! Takes a damaged profile to a working one by following its error messages.
 
 use std::fs;
 
@@ -8,7 +8,7 @@ use crate::common::{Home, Profile, linked};
 
 const PAGE: usize = 4096;
 
-/// What a command that needs the database says of it.
+/// Returns the error of a command that needs the database.
 fn complaint(profile: &Profile<'_>) -> String {
     let outcome = profile.run(&["status"]);
     assert_eq!(outcome.code, Some(3), "{}", outcome.stderr);
@@ -46,7 +46,7 @@ fn what_was_lost_comes_back_from_those_who_wrote_it() {
     let looks = alice.json(&["repair", "--yes"]);
     assert_eq!(looks[0]["state"], "sound", "nothing is done where nothing is damaged");
 
-    // A page with texts of Bob's is gone.
+    // Destroy a page that holds Bob's texts.
     let store = alice.dir.join("store.sqlite");
     let bytes = fs::read(&store).unwrap();
     let found = (bytes.len() / PAGE / 2..bytes.len() / PAGE).find_map(|page| {
@@ -62,7 +62,7 @@ fn what_was_lost_comes_back_from_those_who_wrote_it() {
     assert_eq!(found["state"], "damaged");
     assert!(complaint(&alice).contains("recover what is readable with `tortalk repair`"));
 
-    // Nobody has agreed yet.
+    // Nothing changes without confirmation.
     let before = alice.files();
     let said = alice.run(&["repair"]).ok().stdout;
     assert!(said.contains("Recoverable: your identity, 1 contact and "), "{said}");
@@ -80,7 +80,7 @@ fn what_was_lost_comes_back_from_those_who_wrote_it() {
     assert_eq!(alice.json(&["contacts", "list"])[0]["name"], "Bob");
     assert!(texts(&alice, "in").len() < TEXTS);
 
-    // From here on nobody has to do anything.
+    // From here on, recovery is automatic.
     let mut of_alice = alice.start();
     while texts(&alice, "in").len() < TEXTS {
         of_alice.event("received");
@@ -98,7 +98,7 @@ fn a_profile_without_its_database_goes_on() {
     alice.run(&["send", "Bob", "before", "--wait", "0"]).ok();
     let (store, identity) = (alice.dir.join("store.sqlite"), alice.identity());
 
-    // What was moved away under the name that a repair gives it is found.
+    // A database moved aside under the name that repair uses is found.
     fs::rename(&store, alice.dir.join("store.sqlite.damaged")).unwrap();
     assert!(complaint(&alice).contains("continue without it with `tortalk repair`"));
     let found = alice.json(&["repair", "--yes"]).remove(0);

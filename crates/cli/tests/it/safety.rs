@@ -1,4 +1,4 @@
-//! `tortalk safety`: what it says, waits for and exits with.
+//! Tests for `tortalk safety`: its output, waiting behaviour and exit codes.
 
 mod node;
 mod real;
@@ -67,7 +67,7 @@ fn switching_on_shows_each_step_until_tor_works() {
         turning(),
         on(json!({"state": "looking"})),
         on(json!({"state": "starting", "percent": 14})),
-        // Nothing new for people.
+        // No change in the text output.
         on(json!({"state": "starting", "percent": 14, "new": 1})),
         on(json!({"state": "starting", "percent": 90})),
         on(json!({"state": "working", "which": "private"})),
@@ -119,7 +119,7 @@ fn switching_on_says_what_keeps_tor_and_what_to_do() {
         let line = format!("Safety is on, and nothing leaves this computer: {line}");
         profile.run(&["safety", "on"]).fails(7, &line);
     }
-    // Programs get the state and the error.
+    // JSON output has the state and the error.
     let _node = Node::on(&profile, &[on(blocked)]);
     let outcome = profile.run(&["safety", "on", "--json"]);
     let lines: Vec<Value> =
@@ -145,7 +145,7 @@ fn what_kept_tor_may_be_mended_when_somebody_asks_again() {
          relays do not see your IP address\n"
     );
     drop(node);
-    // It is not.
+    // This time it has not been fixed.
     let _node = Node::on(&profile, &[missing]);
     let line = "Safety is on, and nothing leaves this computer: another program is using this \
                 profile's Tor: stop it";
@@ -164,7 +164,7 @@ fn whoever_does_not_wait_leaves_it_switched_on() {
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let child = command.spawn().unwrap();
         node.was_asked_to("set_safety");
-        // It listens to signals from its first line on.
+        // It handles signals from its first line of output on.
         let mut child = child;
         let mut first = [0];
         child.stdout.as_mut().unwrap().read_exact(&mut first).unwrap();
@@ -282,7 +282,7 @@ fn switching_off_waits_until_it_is_off() {
     );
 }
 
-/// A terminal of 40 columns, and the program's end of it.
+/// Returns a 40-column pseudo-terminal and its slave side.
 fn terminal() -> (fs::File, OwnedFd) {
     use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
     let outer = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
@@ -306,7 +306,7 @@ fn on_a_terminal_one_line_changes_in_its_place() {
     command.env("TERM", "xterm").stdout(inner.as_fd().try_clone_to_owned().unwrap());
     let mut child = command.spawn().unwrap();
     assert_eq!(ends(&mut child), Some(0));
-    // What was written stays readable as long as an end is open.
+    // The output stays readable as long as one end is open.
     let mut bytes = vec![0; 4096];
     let read = outer.read(&mut bytes).unwrap();
     let said = String::from_utf8(bytes[..read].to_vec()).unwrap();
@@ -324,7 +324,7 @@ fn whoever_writes_sees_that_nothing_leaves() {
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
-    // No other Tor is tried than one where nobody is.
+    // Point `tor_socks` at a closed port, so that no other Tor is tried.
     let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let server = format!("[server]\nsafety_mode = true\ntor_socks = \"socks5h://{nobody}\"\n");
     alice.settings(&server);

@@ -1,4 +1,4 @@
-//! Two people talk, each with processes of their own.
+//! Two users exchange messages, each with their own processes.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Command, Stdio};
@@ -19,7 +19,7 @@ fn a_command_alone_delivers_and_says_so() {
     let sent = &alice.json(&["send", "Bob", "again"])[0];
     assert_eq!(sent["state"], "delivered");
     assert_eq!(node.stop(), Some(0));
-    // Once each, on both sides.
+    // Each message exactly once, on both sides.
     for side in [&alice, &bob] {
         let texts: Vec<Value> =
             side.json(&["history"]).iter().map(|message| message["text"].clone()).collect();
@@ -52,7 +52,7 @@ fn commands_beside_a_running_node_use_it() {
     let contact = &alice.json(&["contacts"])[0];
     assert_eq!((&contact["linked"], &contact["unread"]), (&json!(true), &json!(1)));
     assert_eq!(alice.json(&["status"])[0]["contacts_linked"], 1);
-    // Both are still the nodes that they were.
+    // Both original nodes are still running.
     assert!(!of_alice.has_ended() && !node.has_ended());
     assert_eq!((of_alice.stop(), node.stop()), (Some(0), Some(0)));
     let ends = of_alice.rest();
@@ -64,7 +64,7 @@ fn commands_beside_a_running_node_use_it() {
 fn whoever_nearby_shows_is_added_by_what_it_shows() {
     let home = Home::new();
     let (alice, bob, mut of_bob) = strangers(&home);
-    // Nobody runs here: each of the two looks for itself.
+    // No node runs on this profile, so each of the two commands does its own discovery.
     let shown = alice.run(&["nearby"]).ok().stdout;
     let digits = &bob.identity()[..16];
     assert!(shown.starts_with(&format!("{digits}  stranger, using the name “bob”\n")), "{shown}");
@@ -72,7 +72,7 @@ fn whoever_nearby_shows_is_added_by_what_it_shows() {
     let added = alice.run(&["add", digits]).ok().stdout;
     assert!(added.ends_with("Contact request sent. They still need to accept it.\n"), "{added}");
     assert_eq!(of_bob.event("contact_request")["request"]["identity"], alice.identity());
-    // Somebody who is not there is looked for, and not for ever.
+    // The search for an absent peer times out.
     let failed = alice.run(&["add", "0123456789abcdef"]);
     assert_eq!(failed.code, Some(5), "{}", failed.stderr);
     assert_eq!(of_bob.stop(), Some(0));
@@ -105,7 +105,7 @@ fn who_does_not_know_us_is_asked_and_decides() {
     let history = alice.run(&["history"]).ok().stdout;
     assert!(history.contains("you → Bob: (your contact request) we met  [On Bob's device]"));
     assert!(bob.run(&["history"]).ok().stdout.contains("Alice: (contact request) we met\n"));
-    // Somebody else is turned down, and does not learn it.
+    // Another user is declined and is not told.
     let carol = home.profile("carol");
     carol.dials(&of_bob);
     let mut of_carol = carol.start();
@@ -119,7 +119,7 @@ fn who_does_not_know_us_is_asked_and_decides() {
     let unblocked = bob.run(&["contacts", "unblock", &carol.identity()]).ok().stdout;
     assert_eq!(unblocked, "Unblocked\n");
     assert_eq!(bob.json(&["contacts"]).len(), 1);
-    // Who is removed is a stranger, and what they know is of no use any more.
+    // A removed contact is a stranger, and their copy of the card no longer works.
     let card = bob.run(&["contacts", "export-card"]).ok().stdout;
     assert_eq!(
         bob.run(&["contacts", "remove", "Alice"]).ok().stdout,
@@ -159,13 +159,13 @@ fn a_program_drives_a_node_through_its_lines() {
     assert_eq!(of_bob.ask(json!({"do":"fly"}))["error"]["kind"], "bad_request");
     of_bob.ask(json!({"do":"stop"}));
     assert_eq!(of_bob.wait(), Some(0));
-    // The end of its input ends the node only where that was asked for.
+    // End of input stops the node only if that was requested.
     drop(of_alice.stdin.take());
     alice.run(&["status"]).ok();
     assert!(!of_alice.has_ended());
     of_alice.signal(Signal::INT);
     assert_eq!(of_alice.wait(), Some(0));
-    // A byte-order mark costs nobody the first request.
+    // A byte-order mark does not break the first request.
     let input = b"\xef\xbb\xbf{\"id\":1,\"do\":\"address\"}\n";
     let answers = alice.run_with_input(&["run", "--json", "--until-eof"], input).ok().stdout;
     assert!(answers.lines().any(|line| line.contains("\"id\":1") && line.contains("mesh:")));
@@ -173,8 +173,8 @@ fn a_program_drives_a_node_through_its_lines() {
 
 #[test]
 fn a_node_ends_with_its_terminal_unless_it_was_told_to_live_on() {
-    // The tests themselves may run under `nohup`. A signal that is ignored is so in children, too;
-    // one that is caught is not.
+    // The tests may themselves run under `nohup`. Children inherit an ignored signal, but not a
+    // caught one.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build().unwrap();
     let hangup = tokio::signal::unix::SignalKind::hangup();
     let _caught = runtime.block_on(async { tokio::signal::unix::signal(hangup) }).unwrap();
@@ -183,7 +183,7 @@ fn a_node_ends_with_its_terminal_unless_it_was_told_to_live_on() {
     let mut node = alice.start();
     node.signal(Signal::HUP);
     assert_eq!(node.wait(), Some(0));
-    // What `nohup` does.
+    // Ignore SIGHUP, as `nohup` does.
     let command = alice.command(&["run", "--json"]);
     let mut ignoring = Command::new("sh");
     ignoring.args(["-c", "trap '' HUP; exec \"$0\" \"$@\""]).arg(command.get_program());
@@ -212,7 +212,7 @@ fn a_node_ends_with_the_program_that_reads_its_events() {
     let mut ready = String::new();
     stdout.read_line(&mut ready).unwrap();
     assert!(ready.contains("\"ready\""), "{ready}");
-    // Nothing more is written that could fail: both ends just go away.
+    // No further write can fail: both pipes just close.
     drop((child.stdin.take(), stdout));
     Outcome::at_end_of(child).ok();
 }
@@ -242,7 +242,7 @@ fn a_log_of_a_headless_node_has_no_text_in_it() {
     let mut command = bob.command(&["run"]);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     let child = command.spawn().unwrap();
-    // Each look takes the profile for a moment, which the node waits for.
+    // Each poll briefly locks the profile, which the node waits for.
     let mut looks = std::iter::repeat_with(|| bob.json(&["status"]).remove(0)).take(1000);
     let status = looks.find(|status| status["running"] == true).expect("it runs some time");
     let port = &status["port"];
@@ -292,7 +292,7 @@ fn a_message_that_somebody_took_along_says_who() {
     of_alice.event("peer_up");
     alice.run(&["send", "Bob", "see you", "--wait", "0"]).ok();
     of_alice.line("carrier", |line| line["event"] == "state" && line["state"] == "handed");
-    // Long enough for Carol to take it, on a busy machine too.
+    // Long enough for Carol to take it, even on a busy host.
     let line = "not delivered within 3 s (With Carol): torTalk will keep trying";
     alice.run(&["send", "Bob", "hello", "--wait", "3"]).fails(6, line);
     let shown = alice.run(&["history", "Bob"]).ok().stdout;

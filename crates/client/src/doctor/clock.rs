@@ -1,6 +1,5 @@
-//! Whether the clock can be right. It is known to be wrong only against
-//! something else that has a time: this program's own age, files and messages
-//! that were stored here, and the clocks of those who are connected.
+//! Checks the clock. It can be shown to be wrong only against another time source: this program's
+//! age, locally stored files and messages, and the clocks of connected peers.
 
 use std::fs;
 use std::path::Path;
@@ -12,9 +11,9 @@ use super::node::Running;
 use super::{Check, Findings, Said, Value, says};
 use crate::when;
 
-/// Clocks that differ by less are not worth a word.
+/// Smaller differences are not reported.
 const TOLERANCE_MS: u64 = 5 * 60 * 1000;
-/// 2026-01-01: this program did not exist before.
+/// 2026-01-01, before which this program did not exist.
 const EARLIEST_MS: u64 = 1_767_225_600_000;
 
 pub(super) fn look(
@@ -26,7 +25,7 @@ pub(super) fn look(
     let now = unix_ms(SystemTime::now());
     let clocks = node.and_then(|node| node.diagnosis.as_ref());
     let clocks = clocks.map_or(&[][..], |diagnosis| &diagnosis.clocks);
-    // One who is asked does not tell whose clock is wrong; a certificate that does not hold does.
+    // A single peer cannot show whose clock is wrong, but an invalid certificate can.
     let relays = node.map_or(&[][..], |node| &node.status.relays);
     let judged = relays.iter().find(|relay| relay.reason == Some(Unreached::Clock));
     match beside_others(clocks) {
@@ -73,19 +72,19 @@ pub(super) fn look(
     found.good(Check::Clock, says!("clock-right", "{time}{beside}", time = time, others = others));
 }
 
-/// What the clocks of others say of ours.
+/// The result of comparing our clock with others.
 #[derive(Debug, PartialEq, Eq)]
 enum Others {
     Nobody,
     WithUs,
-    /// Theirs are wrong: most are with us.
+    /// Their clocks are wrong, since most agree with ours.
     OneIsOff(Vec<Said>),
-    /// Ours is wrong, or one of two is.
+    /// Ours is wrong, or one of only two is.
     AgainstUs(Said),
 }
 
-/// One clock against ours does not tell which of the two is right. Several that
-/// differ from ours the same way do, when they are more than all others.
+/// Compares our clock with others. One differing clock does not show which is right, but a majority
+/// that differs in the same direction does.
 fn beside_others(clocks: &[ClockLine]) -> Others {
     let is_off = |clock: &&ClockLine| clock.offset_ms.unsigned_abs() > TOLERANCE_MS;
     let off: Vec<&ClockLine> = clocks.iter().filter(is_off).collect();

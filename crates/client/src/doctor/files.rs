@@ -1,4 +1,4 @@
-//! The profile, its folder and its disk.
+//! Checks the profile, its directory and its disk.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -14,11 +14,10 @@ use crate::session::{Reach, Session, SessionError};
 use crate::system;
 
 const MIB: u64 = 1024 * 1024;
-/// Less than this is too little to go on with.
+/// The minimum free space.
 const DISK_BYTES_MIN: u64 = 50 * MIB;
 
-/// What keeps this user from looking into the folder, if anything does. One that is
-/// not there keeps nobody out.
+/// Checks that this user can access the directory. A missing directory passes.
 pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
     let shown = || dir.display().to_string();
     let metadata = match fs::metadata(dir) {
@@ -59,7 +58,7 @@ pub(super) fn can_look_into(dir: &Path) -> Result<(), Said> {
     Ok(())
 }
 
-/// Opens the profile as a node would; gives the time of the latest message.
+/// Opens the profile as a node would and returns the time of the latest message.
 pub(super) async fn look_at_profile(
     dir: &Path,
     ask: impl FnMut(Asked) -> Result<Passphrase, NoPassphrase>,
@@ -87,7 +86,7 @@ pub(super) async fn look_at_profile(
     tell_of_messages(latest.await, found)
 }
 
-/// The same from the node that has it open.
+/// Returns the time of the latest message through a running node.
 pub(super) async fn look_at_messages(session: &Session, found: &mut Findings) -> Option<u64> {
     tell_of_messages(latest_message(session).await, found)
 }
@@ -136,11 +135,11 @@ pub(super) fn look_at_folder(dir: &Path, settings: Option<&Settings>, found: &mu
         );
         found.wrong(Check::Rights, said);
     }
-    // Messages may be kept elsewhere.
+    // The database may be on another disk.
     let store = settings.and_then(|settings| settings.storage.path.parent());
     let store = store.filter(|store| store.is_dir());
     let free = [Some(dir), store].into_iter().flatten().map(system::free_bytes);
-    // The one that is least.
+    // Report the smallest.
     match free.collect::<Result<Vec<u64>, _>>().map(|free| free.into_iter().min()) {
         Ok(free) => {
             let free = free.unwrap_or(u64::MAX);

@@ -1,5 +1,5 @@
-//! Firewalls of this machine that no look from inside shows: they let pass what the machine
-//! sends to itself. Whether one is on can be read; what it lets in, seldom.
+//! Detects local firewalls that a self-test misses because they allow the host's own traffic. Their
+//! enabled state can be read, but their rules seldom can.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +10,7 @@ use tortalk_node::discovery::interfaces::{Interface, InterfaceKind};
 
 use super::{Said, says};
 
-/// A firewall that lets nothing in but what it was told to.
+/// A default-deny firewall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Filter {
     Ufw,
@@ -18,8 +18,8 @@ enum Filter {
     Nftables,
 }
 
-/// What is to be said of a firewall that may keep others out; `None` where there is none, or
-/// others have come in.
+/// Returns a finding for a firewall that may block peers, or `None` if there is none or peers have
+/// got through.
 pub(super) fn look(
     root: &Path,
     port: u16,
@@ -60,7 +60,7 @@ pub(super) fn look(
     ))
 }
 
-/// The firewall that is on and was not told, as far as can be read, to let these ports in.
+/// Returns the enabled firewall, unless its readable rules allow these ports.
 fn active(root: &Path, tcp: u16, udp: u16) -> Option<Filter> {
     let read = |path: &str| fs::read_to_string(root.join(path)).unwrap_or_default();
     let says = |path: &str, key: &str, values: &[&str]| {
@@ -80,7 +80,7 @@ fn active(root: &Path, tcp: u16, udp: u16) -> Option<Filter> {
     {
         return Some(Filter::Ufw);
     }
-    // There as long as the service runs.
+    // This exists while the service runs.
     if root.join("sys/fs/cgroup/system.slice/firewalld.service").exists() {
         return Some(Filter::Firewalld);
     }
@@ -99,7 +99,7 @@ mod tests {
 
     use super::*;
 
-    /// A system with these files.
+    /// Creates a fake root with these files.
     fn system(files: &[(&str, &str)]) -> tempfile::TempDir {
         let root = tempfile::tempdir().expect("a folder");
         for (path, text) in files {

@@ -1,8 +1,8 @@
-//! Which process has something: where `/proc` tells, and nowhere else.
+//! Identifies the process that holds a resource, on systems with `/proc`.
 
 use std::fs;
 
-/// A process as people read it: its number, and its name where there is one.
+/// Formats a process id, with the process name if available.
 pub(super) fn process(pid: u32) -> String {
     match fs::read_to_string(format!("/proc/{pid}/comm")) {
         Ok(name) => format!("process {pid} ({})", name.trim_end()),
@@ -10,7 +10,7 @@ pub(super) fn process(pid: u32) -> String {
     }
 }
 
-/// The process that listens on a TCP port; `None` where that is not shown to us.
+/// Returns the process that listens on a TCP port, or `None` if we cannot see it.
 pub(super) fn listener(port: u16) -> Option<u32> {
     let tables = ["/proc/self/net/tcp", "/proc/self/net/tcp6"];
     let inode = tables.iter().find_map(|table| {
@@ -28,7 +28,7 @@ pub(super) fn listener(port: u16) -> Option<u32> {
     pids.find(has_it)
 }
 
-/// The inode of a line of `/proc/net/tcp` that shows a listener on this port.
+/// Returns the inode in a line of `/proc/net/tcp` if it is a listener on this port.
 fn listening_inode(line: &str, port: u16) -> Option<u64> {
     const LISTEN: &str = "0A";
     let fields: Vec<&str> = line.split_ascii_whitespace().collect();

@@ -1,8 +1,7 @@
-//! What becomes of those who are around: heard, dialled, linked.
+//! Checks how far nearby peers get: discovered, dialled, linked.
 //!
-//! One machine alone cannot always tell where something is lost. What each line
-//! rests on stands in docs/doctor.md; where two things look the same from here,
-//! the line names both.
+//! One host cannot always tell where packets are lost. docs/doctor.md gives the evidence for each
+//! message. If two causes look the same from here, the message names both.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -15,14 +14,14 @@ use super::node::Running;
 use super::reach::{Reach, reach};
 use super::{Check, Findings, says};
 
-/// Beacons come every 36 s at the latest; who was heard within two of these, and
-/// a little, is there.
+/// A peer seen within this time is present. It is a little over two beacon intervals of at most 36
+/// s.
 const HEARD_OF_LATE_MS: u64 = 80_000;
-/// Somebody who is linked for so long has sent one.
+/// A peer that has been linked this long must have sent a beacon.
 const BEACON_BY_NOW_MS: u64 = 40_000;
-/// Neighbours that are tried to be reached.
+/// Maximum neighbours to probe.
 const TRIED_MAX: usize = 8;
-/// Addresses in one line.
+/// Maximum addresses per message.
 const SHOWN_MAX: usize = 3;
 
 pub(super) async fn look(
@@ -48,7 +47,7 @@ pub(super) async fn look(
     }
     let said = around.tell_of_unreached(tried, found);
     let said = settings.network.beacons && around.tell_of_unheard(found) || said;
-    // What keeps everybody away was found already, and explains an empty room.
+    // An earlier finding already explains why no peer is present.
     let is_explained = found.has_wrong(Check::Multicast)
         || found.has_wrong(Check::Interfaces)
         || found.has(Check::Safety);
@@ -57,19 +56,19 @@ pub(super) async fn look(
     }
 }
 
-/// Somebody who is heard and not linked.
+/// A peer that is discovered but not linked.
 struct Unreached {
-    /// Where they say to be, IPv4 first.
+    /// Its announced addresses, IPv4 first.
     addresses: Vec<SocketAddr>,
 }
 
-/// The same, tried from here.
+/// The result of probing such a peer.
 struct Tried {
     address: SocketAddr,
     reach: Reach,
 }
 
-/// The best that comes of any of the addresses.
+/// Probes all addresses and returns the best result.
 async fn try_all(addresses: Vec<SocketAddr>) -> Option<Tried> {
     let trying: Vec<_> =
         addresses.into_iter().map(|address| (address, tokio::spawn(reach(address)))).collect();
@@ -89,7 +88,7 @@ struct Around<'a> {
 }
 
 impl Around<'_> {
-    /// Who is heard of late and was dialled in vain.
+    /// Returns the recently seen peers whose dials all failed.
     fn unreached(&self) -> Vec<Unreached> {
         let outcomes: BTreeMap<&str, DialOutcome> =
             self.diagnosis.dials.iter().map(|dial| (&*dial.address, dial.outcome)).collect();
@@ -109,7 +108,7 @@ impl Around<'_> {
         let addresses = neighbours.map(|neighbour| {
             let mut addresses: Vec<SocketAddr> =
                 neighbour.addresses.iter().filter_map(|address| address.parse().ok()).collect();
-            // Whom nobody knows is tried only where beacons come from.
+            // Probe unauthenticated peers only at on-link addresses.
             addresses.retain(|address| is_on_link(address, self.chosen));
             addresses.sort();
             Unreached { addresses }
@@ -117,7 +116,7 @@ impl Around<'_> {
         addresses.filter(|unreached| !unreached.addresses.is_empty()).collect()
     }
 
-    /// Whether there was anything to tell.
+    /// Reports the unreachable peers. Returns true if there was anything to report.
     fn tell_of_unreached(&self, tried: Vec<Option<Tried>>, found: &mut Findings) -> bool {
         let tried: Vec<Tried> = tried.into_iter().flatten().collect();
         let mut silent: BTreeMap<String, Vec<SocketAddr>> = BTreeMap::new();
@@ -153,7 +152,7 @@ impl Around<'_> {
                         address = ip,
                         port = port,
                     );
-                    // Others are dialled from here, so it is that one's.
+                    // Dials to other peers work, so the firewall is on that peer.
                     if self.is_dialled_from_here(&interface) {
                         found.note(Check::Neighbours, said);
                     } else {
@@ -191,7 +190,8 @@ impl Around<'_> {
         tried.iter().any(|tried| tried.reach != Reach::Connected)
     }
 
-    /// Whether somebody is linked of whom no beacon came where none came at all.
+    /// Reports links on interfaces that have received no beacon at all. Returns true if there are
+    /// any.
     fn tell_of_unheard(&self, found: &mut Findings) -> bool {
         let mut said = false;
         for link in &self.diagnosis.links {
@@ -241,7 +241,7 @@ impl Around<'_> {
         }
     }
 
-    /// The interface in whose network an address is.
+    /// Returns the interface on which an address is on-link.
     fn interface_of(&self, address: &SocketAddr) -> String {
         let is_here = |interface: &&Interface| match address {
             SocketAddr::V6(v6) if v6.ip().is_unicast_link_local() => {
@@ -262,7 +262,7 @@ impl Around<'_> {
         links.any(|link| self.lan_of(link).as_deref() == Some(interface))
     }
 
-    /// The interface of a link with another machine on the same network.
+    /// Returns the interface of a link to another host on the same network.
     fn lan_of(&self, link: &LinkLine) -> Option<String> {
         let address: SocketAddr = link.address.parse().ok()?;
         if address.ip().is_loopback() || !is_on_link(&address, self.chosen) {

@@ -1,4 +1,4 @@
-//! Interfaces, port, this machine's firewall and whether beacons come back.
+//! Checks the interfaces, the port, the local firewall and multicast loopback.
 
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
@@ -15,7 +15,8 @@ use super::node::Running;
 use super::reach::connect;
 use super::{Check, Findings, Said, filter, holder, says};
 
-/// Returns the interfaces on which a node with these settings looks for others.
+/// Runs the network checks and returns the interfaces that a node with these settings uses for
+/// discovery.
 pub(super) async fn look(
     settings: &Settings,
     node: Option<&Running>,
@@ -26,7 +27,7 @@ pub(super) async fn look(
         None => InterfaceChoice::Usual,
     };
     let safety = node.and_then(|node| node.safety.as_ref());
-    // Elsewhere nobody is let in either.
+    // The node accepts no connections on other interfaces either.
     let chosen = open_to_looks(look_at_interfaces(&choice, found), settings, safety);
     let status = node.map(|node| &node.status);
     match status {
@@ -37,7 +38,7 @@ pub(super) async fn look(
         }
         None => {
             if let Some((listeners, port)) = look_at_port(settings, found) {
-                // Somebody has to listen while it is tried.
+                // Keep listening during the probe.
                 look_at_firewall(port, &chosen, None, found).await;
                 drop(listeners);
             }
@@ -50,8 +51,8 @@ pub(super) async fn look(
     chosen
 }
 
-/// Those on which Safety lets somebody look for others: what is sent for a look, and the
-/// groups that it takes part in, can be seen on the network.
+/// Returns the interfaces that Safety allows probing, since probes and group memberships are
+/// visible on the network.
 // req: TOR-10
 fn open_to_looks(
     mut chosen: Vec<Interface>,
@@ -71,7 +72,7 @@ fn open_to_looks(
     chosen
 }
 
-/// Listens as a node would; the listeners and their port, if it can.
+/// Binds the port as a node would. Returns the listeners and their port on success.
 fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpListener>, u16)> {
     let set = settings.network.tcp_port;
     let port = set.unwrap_or(DEFAULT_PORT);
@@ -117,7 +118,7 @@ fn look_at_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpLis
 fn listen(port: u16) -> io::Result<(Vec<TcpListener>, u16)> {
     let v4 = TcpListener::bind((Ipv4Addr::UNSPECIFIED, port))?;
     let port = v4.local_addr()?.port();
-    // On Linux this one would take IPv4 as well, so it is tried alone.
+    // On Linux the IPv6 socket covers IPv4 too, so bind it on its own.
     drop(v4);
     match TcpListener::bind((Ipv6Addr::UNSPECIFIED, port)) {
         Ok(both) => Ok((vec![both], port)),
@@ -188,9 +189,9 @@ fn look_at_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Int
     chosen
 }
 
-/// Connects with the port at each own address. The connection never leaves the
-/// machine, so what drops it is here. Of a filter that lets everything of this
-/// machine pass there is only its own word.
+/// Connects to the port at each local address. The connection never leaves the host, so a failure
+/// is due to the local firewall. A firewall that allows all local traffic can be detected only from
+/// its configuration.
 async fn look_at_firewall(
     port: u16,
     chosen: &[Interface],
@@ -208,11 +209,11 @@ async fn look_at_firewall(
     for (interface, trying) in trying {
         let outcome = trying.await.unwrap_or(Ok(()));
         let Err(kind) = outcome else { continue };
-        // An IPv6 address that is not yet known to be nobody else's.
+        // An IPv6 address still in duplicate address detection.
         if kind == ErrorKind::AddrNotAvailable {
             continue;
         }
-        // The one that others connect with says more than loopback.
+        // Prefer reporting an interface that peers use over loopback.
         if failed.as_ref().is_none_or(|(known, _)| known.kind == InterfaceKind::Loopback) {
             failed = Some((interface, kind));
         }
@@ -281,7 +282,7 @@ async fn look_at_multicast(chosen: &[Interface], found: &mut Findings) {
             continue;
         };
         if is_back {
-            // By the other protocol people are found.
+            // Discovery still works over the other IP version.
             found.note(Check::Multicast, lost(&format!("from {}", failed.ip), failed));
         } else {
             back = false;
@@ -294,7 +295,7 @@ async fn look_at_multicast(chosen: &[Interface], found: &mut Findings) {
     }
 }
 
-/// What became of a probe that did not come back; `place` begins the line.
+/// Describes a failed probe. `place` starts the message.
 fn lost(place: &str, probed: &Probed) -> Said {
     let (port, interface) = (Groups::PROTOCOL.port, &*probed.interface);
     let came = match probed.outcome {

@@ -1,4 +1,4 @@
-//! Whether a node runs, and who has the profile if none answers.
+//! Checks if a node is running and, if none responds, which process holds the profile.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -15,29 +15,28 @@ use super::{Check, Findings, holder, says};
 use crate::session::{Session, SessionError};
 use crate::words;
 
-/// A node that is at work for its disk answers within this time.
+/// The response timeout, which allows for a node that is busy with disk I/O.
 const ANSWER_MAX: Duration = Duration::from_secs(5);
-/// A node that is just starting, or a command that takes a moment, has the
-/// profile for so long without an answer.
+/// A starting node or a short command may hold the profile this long without responding.
 const IN_USE_FOR: Duration = Duration::from_secs(3);
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// What there is on the profile.
+/// The process found on the profile.
 pub(super) enum Found {
-    /// A node that answers.
+    /// A node that responds.
     Running(Box<(Session, Running)>),
-    /// A process that has it and does not answer.
+    /// A process that holds the profile but does not respond.
     Silent,
-    /// Nobody.
+    /// No process.
     None,
 }
 
-/// What a running node says of itself.
+/// A running node's reported state.
 pub(super) struct Running {
     pub(super) status: Status,
     /// `None` from a node of an older version.
     pub(super) diagnosis: Option<Diagnosis>,
-    /// Likewise.
+    /// Also `None` from an older node.
     pub(super) safety: Option<Safety>,
     /// The settings file differs from the settings in use.
     pub(super) needs_restart: bool,
@@ -85,7 +84,7 @@ pub(super) async fn look(dir: &Path, found: &mut Findings) -> Found {
     }
 }
 
-/// What the node of a session says of itself, if it answers.
+/// Returns the state of a session's node, if it responds.
 pub(super) async fn look_at(session: &Session, found: &mut Findings) -> Option<Running> {
     match timeout(ANSWER_MAX, ask(session)).await {
         Ok(Ok(running)) => {
@@ -151,7 +150,7 @@ fn tell_of(running: &Running, found: &mut Findings) {
     }
 }
 
-/// Who has the profile's folder, if anybody has; the number where it is known.
+/// Returns `Some` if the profile is locked, with the holder's pid if known.
 fn holder_of(dir: &Path) -> Option<Option<u32>> {
     match profile::open(dir, None) {
         Err(OpenError::Lock(LockError::InUse { pid, .. })) => Some(pid),

@@ -1,5 +1,4 @@
-//! Trying to reach an address, and what can be learnt when a connection does not
-//! come about.
+//! Probes an address, and diagnoses why a connection fails.
 
 use std::io::{self, ErrorKind};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
@@ -9,31 +8,30 @@ use rustix::net::{AddressFamily, SocketType, ipproto};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-/// A connection on one network comes about within this time. The system sends
-/// its question again after one second, and gives an address that nobody answers
-/// for up after three.
+/// The timeout for a LAN connection. The OS retries after one second and gives up on an unanswered
+/// address after three.
 const CONNECT_MAX: Duration = Duration::from_millis(3_500);
-/// So long an answer is waited for, each time.
+/// The timeout for each probe's response.
 const ANSWER_MAX: Duration = Duration::from_millis(400);
-/// How often it is asked: a system answers only some questions of a second.
+/// The number of probes, because hosts rate-limit their responses.
 const TRIES: usize = 3;
 
-/// How far one gets with an address. What comes later says more.
+/// The reachability of an address. Later variants are more informative.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Reach {
-    /// Nothing of it comes.
+    /// No response at all.
     Silent,
-    /// This machine does not let it out.
+    /// This host blocks the outgoing packets.
     Forbidden,
-    /// The machine answers, but not on this TCP port.
+    /// The host responds, but not on this TCP port.
     Elsewhere,
     /// Nothing listens on this TCP port.
     Refused,
-    /// A connection.
+    /// The connection succeeded.
     Connected,
 }
 
-/// How far one gets with `address`. Takes a few seconds for one that is silent.
+/// Probes `address`. Takes a few seconds if it is silent.
 pub(super) async fn reach(address: SocketAddr) -> Reach {
     match connect(address).await {
         Ok(()) => Reach::Connected,
@@ -46,7 +44,7 @@ pub(super) async fn reach(address: SocketAddr) -> Reach {
     }
 }
 
-/// Whether a TCP connection with `address` comes about.
+/// Attempts a TCP connection to `address`.
 pub(super) async fn connect(address: SocketAddr) -> Result<(), ErrorKind> {
     match timeout(CONNECT_MAX, TcpStream::connect(address)).await {
         Ok(Ok(_)) => Ok(()),
@@ -55,8 +53,8 @@ pub(super) async fn connect(address: SocketAddr) -> Result<(), ErrorKind> {
     }
 }
 
-/// Whether the machine answers anything at all: a datagram to a port without a
-/// listener is answered with "nothing listens", and a ping with a pong.
+/// Checks if the host responds at all, with "port unreachable" to a datagram or with a reply to a
+/// ping.
 fn answers(address: SocketAddr) -> Reach {
     let outcomes = [datagram(address), ping(address.ip(), address)];
     let heard = |outcome: &io::Result<()>| {
@@ -70,14 +68,14 @@ fn answers(address: SocketAddr) -> Reach {
     if outcomes.iter().any(heard) {
         Reach::Elsewhere
     } else if forbidden(&outcomes[0]) {
-        // Of pings it would only mean that this user may send none.
+        // For a ping, this error would only mean that the user may not send pings.
         Reach::Forbidden
     } else {
         Reach::Silent
     }
 }
 
-/// Sends datagrams to a UDP port on which hardly anybody listens.
+/// Sends datagrams to a UDP port that is probably closed.
 fn datagram(address: SocketAddr) -> io::Result<()> {
     let any: IpAddr = match address {
         SocketAddr::V4(_) => Ipv4Addr::UNSPECIFIED.into(),
@@ -88,7 +86,7 @@ fn datagram(address: SocketAddr) -> io::Result<()> {
     ask(&socket, &[0])
 }
 
-/// Sends pings, where the system lets users do that.
+/// Sends pings, if the OS allows unprivileged ICMP.
 fn ping(ip: IpAddr, address: SocketAddr) -> io::Result<()> {
     let (family, protocol, echo) = match ip {
         IpAddr::V4(_) => (AddressFamily::INET, ipproto::ICMP, 8),
@@ -99,7 +97,7 @@ fn ping(ip: IpAddr, address: SocketAddr) -> io::Result<()> {
     let mut address = address;
     address.set_port(0);
     socket.connect(address)?;
-    // The system writes checksum and identifier.
+    // The kernel fills in the checksum and identifier.
     ask(&socket, &[echo, 0, 0, 0, 0, 0, 0, 1])
 }
 
@@ -130,7 +128,7 @@ mod tests {
         assert_eq!(reach(address).await, Reach::Connected);
         drop(listener);
         assert_eq!(reach(address).await, Reach::Refused);
-        // Without a listener its UDP port answers so.
+        // Its closed UDP port responds with "port unreachable".
         assert_eq!(answers(address), Reach::Elsewhere);
     }
 }

@@ -1,4 +1,4 @@
-//! How it stands with relays, as the running node says.
+//! Reports the relay states of the running node.
 
 use tortalk_node::Settings;
 use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached};
@@ -22,7 +22,7 @@ pub(super) fn look(settings: &Settings, node: Option<&Running>, found: &mut Find
         let shown = if *adopted { &format!("{url} (from an invite)") } else { url };
         let verdict = match state {
             RelayState::Up => Verdict::Good,
-            // It is as the person has chosen.
+            // This is the user's choice.
             RelayState::Unreachable if *reason == Some(Unreached::NotDialled) => Verdict::Note,
             RelayState::Unreachable
             | RelayState::OtherKey
@@ -62,7 +62,7 @@ const fn id(state: RelayState, reason: Option<Unreached>) -> &'static str {
     }
 }
 
-/// Why nothing was sent to a relay that others could listen to.
+/// Returns the finding id for a relay that was rejected for lack of valid TLS.
 const fn private(state: RelayState, reason: Unreached) -> &'static str {
     match reason {
         Unreached::Clock => "relay-clock",

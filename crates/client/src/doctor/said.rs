@@ -1,18 +1,18 @@
-//! What a finding says: a line in English, and the same as data, for programs that have
-//! words of their own.
+//! The text of a finding: an English line, and the same as data for clients with their own
+//! translations.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Something that is put into a line.
+/// A value interpolated into a finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Value {
-    /// A name, an address, a path.
+    /// A name, an address or a path.
     Text(String),
     /// A count or a port.
     Number(u64),
-    /// A span of time in milliseconds; in a line it stands in words.
+    /// A duration in milliseconds, displayed in words.
     Span(u64),
 }
 
@@ -21,7 +21,7 @@ impl fmt::Display for Value {
         match self {
             Self::Text(text) => f.write_str(text),
             Self::Number(number) => number.fmt(f),
-            // To the nearest minute: what is compared was on its way.
+            // Round to the nearest minute, since the compared times include network latency.
             Self::Span(ms) => f.write_str(&crate::when::span(ms.saturating_add(30_000))),
         }
     }
@@ -57,7 +57,7 @@ impl From<usize> for Value {
     }
 }
 
-/// A line before it is known what that means.
+/// A finding's text, before its check and verdict are assigned.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Said {
     pub(super) id: &'static str,
@@ -65,9 +65,9 @@ pub(super) struct Said {
     pub(super) values: BTreeMap<&'static str, Value>,
 }
 
-/// A line with its id, which stays whatever becomes of the words, and what is put into it:
-/// `says!("disk-free", "{free_mib} MiB are free", free_mib = free / MIB)`. What programs need
-/// not know may come from around it.
+/// Builds a finding's text from a stable id, a format string and its values: `says!("disk-free",
+/// "{free_mib} MiB are free", free_mib = free / MIB)`. Values that clients do not need can be
+/// captured from the surrounding scope.
 macro_rules! says {
     ($id:literal, $line:literal $(, $name:ident = $value:expr)* $(,)?) => {{
         $(let $name = $crate::doctor::Value::from($value);)*

@@ -12,7 +12,7 @@ use super::{Check, Findings, Verdict, says};
 pub(super) fn look(settings: &Settings, dir: &Path, node: Option<&Running>, found: &mut Findings) {
     let safety = node.and_then(|node| node.safety.as_ref());
     for Issue { severity, message, .. } in audit::check(settings, dir, safety.map(|now| &now.tor)) {
-        // The node gives the same line as the reason why Tor does not work.
+        // The node reports the same line as the reason Tor does not work.
         if safety.is_some_and(|now| now.tor.said.as_ref() == Some(&message)) {
             continue;
         }
@@ -32,7 +32,7 @@ pub(super) fn look(settings: &Settings, dir: &Path, node: Option<&Running>, foun
     }
 }
 
-/// Whether the file asks for Safety or bridges, and the node may be running without them.
+/// Returns true if the file asks for Safety or bridges and the node may be running without them.
 fn may_lack_protection(settings: &Settings, safety: &Safety) -> bool {
     let lacks_safety = settings.server.safety_mode && !safety.on && !safety.switching;
     let uses_tor = matches!(safety.tor.state, TorState::Starting | TorState::Working);

@@ -1,4 +1,4 @@
-//! How it stands with Safety and Tor, as the running node says, and what to do.
+//! Reports the running node's Safety and Tor state, with remedies.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -9,16 +9,16 @@ use tortalk_node::{RelayUrl, install};
 
 use super::{Check, Finding, Findings, Said, Value, holder, says};
 
-/// Where bridges are to be had.
+/// The page from which to get bridges.
 pub const BRIDGES: &str = "https://bridges.torproject.org";
 
-/// Why Tor does not work and what to do about it; `None` while nothing is wrong, which
-/// is also so while it gets on with starting.
+/// Returns the reason Tor does not work, with the remedy. Returns `None` if nothing is wrong,
+/// including during a normal bootstrap.
 pub fn trouble(tor: &TorLine) -> Option<Finding> {
     trouble_by(tor, None)
 }
 
-/// The same, with the program that stands where Tor should.
+/// The same, naming the process that occupies Tor's port.
 fn trouble_by(tor: &TorLine, by: Option<String>) -> Option<Finding> {
     let (check, said) = match (tor.state, tor.held_up, tor.missing) {
         (TorState::Starting, Some(HeldUp::Clock), _) => (Check::Clock, clock(tor.clock_ahead_s)),
@@ -146,11 +146,11 @@ fn unknown(tor: &TorLine) -> Said {
     }
 }
 
-/// Tells of Safety where it is on, and of Tor where it is used.
+/// Reports Safety if it is on, and Tor if it is in use.
 pub(super) fn look(safety: &Safety, found: &mut Findings) {
     let tor = &safety.tor;
     if let Some(trouble) = trouble_by(tor, in_place_of_tor(tor)) {
-        // Whoever looks at the clock may have said so already.
+        // The clock check may have reported this already.
         if trouble.check != Check::Clock || !found.has_wrong(Check::Clock) {
             found.push(trouble);
         }
@@ -201,7 +201,7 @@ pub(super) fn look(safety: &Safety, found: &mut Findings) {
     }
 }
 
-/// The program of this machine that stands where Tor should.
+/// Returns the local process that occupies Tor's port.
 fn in_place_of_tor(tor: &TorLine) -> Option<String> {
     if tor.missing != Some(MissingTor::NotTor) {
         return None;
@@ -211,8 +211,8 @@ fn in_place_of_tor(tor: &TorLine) -> Option<String> {
     holder::listener(here.port()).map(holder::process)
 }
 
-/// Whether a relay is to be reached through Tor at an address that exists inside of some
-/// local network alone.
+/// Returns true if a relay is routed through Tor although its address is private to a local
+/// network.
 fn is_behind_a_router(way: &WayLine) -> bool {
     let is_tried = way.what == WayTo::Relay && way.way == Way::Tor && !way.up;
     is_tried && way.name.parse::<RelayUrl>().is_ok_and(|url| is_inside(&url.at.host))
@@ -222,7 +222,7 @@ fn is_inside(host: &str) -> bool {
     match host.parse::<IpAddr>() {
         Ok(IpAddr::V4(ip)) => ip.is_private() || ip.is_link_local(),
         Ok(IpAddr::V6(ip)) => ip.is_unique_local() || ip.is_unicast_link_local(),
-        // Names that no resolver outside knows.
+        // Names that public DNS does not resolve.
         Err(_) => !host.contains('.') || host.ends_with(".local"),
     }
 }

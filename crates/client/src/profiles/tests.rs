@@ -1,4 +1,4 @@
-//! Profiles in folders that are thrown away.
+//! Tests with profiles in temporary directories.
 
 use std::collections::BTreeMap;
 use std::os::unix::net::UnixListener;
@@ -54,7 +54,7 @@ fn profiles_are_found_untouched_also_while_one_is_in_use() {
     made(&dir("home"), "", None);
     fs::create_dir(dir("empty")).expect("a folder");
     fs::write(dir("file"), "a note").expect("a file");
-    // A window keeps these beside the profiles.
+    // The desktop app keeps these beside the profiles.
     let _socket = UnixListener::bind(dir("window.sock")).expect("a socket");
     fs::write(dir("window.lock"), "").expect("a file");
     let in_use = open(&dir("home"), given(None)).expect("it opens");

@@ -1,4 +1,4 @@
-//! Safety in words.
+//! User-facing strings for Safety.
 
 use core::fmt;
 
@@ -8,41 +8,41 @@ use tortalk_node::control::protocol::{
 
 use crate::{doctor, text};
 
-/// How it stands with Safety, as far as one line can say it.
+/// A one-line summary of Safety's state.
 ///
-/// This is the only place where that is decided; the command line says it in English,
-/// the window in each of its languages.
+/// It is computed only here. The CLI displays it in English and the desktop app in each of its
+/// languages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stand {
-    /// Relays see where one is.
+    /// Relays see the user's IP address.
     Off,
-    /// It is wanted, and connections that it forbids are still open.
+    /// Requested, but forbidden connections are still open.
     TurningOn,
-    /// It is on still, and not wanted any more.
+    /// Still on, but being switched off.
     TurningOff,
-    /// It is on, and Tor gets ready.
+    /// On, and Tor is bootstrapping.
     GettingReady {
-        /// How far Tor has come.
+        /// Tor's bootstrap progress.
         percent: u8,
-        /// Where connections lead meanwhile.
+        /// The connectivity in the meantime.
         reach: Reach,
     },
-    /// It is on, and Tor works.
+    /// On, and Tor works.
     On,
-    /// It is on, and Tor does not work.
+    /// On, and Tor does not work.
     CutOff(Reach),
 }
 
-/// How far one gets without Tor.
+/// The connectivity that remains without Tor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reach {
-    /// People on a network that is trusted.
+    /// Peers on a trusted network.
     Network,
-    /// Nobody.
+    /// None.
     Nobody,
 }
 
-/// How it stands.
+/// Summarises the state of Safety.
 pub fn stand(safety: &Safety) -> Stand {
     let reach = if safety.networks.iter().any(|network| network.trusted) {
         Reach::Network
@@ -93,7 +93,7 @@ impl fmt::Display for Reach {
     }
 }
 
-/// How it stands, with the reason where Tor does not work and what to do about it.
+/// Describes the state of Safety, with the reason and remedy if Tor does not work.
 pub fn headline(safety: &Safety) -> String {
     let stand = stand(safety);
     match (stand, doctor::tor_trouble(&safety.tor)) {
@@ -102,8 +102,8 @@ pub fn headline(safety: &Safety) -> String {
     }
 }
 
-/// What is to be seen for as long as Safety is on and Tor does not work; the same while
-/// Tor gets on.
+/// Returns the persistent warning for when Safety is on and Tor is not working. The text stays the
+/// same while Tor bootstraps.
 pub fn warning(safety: &Safety) -> Option<String> {
     match stand(safety) {
         Stand::GettingReady { reach, .. } => {
@@ -114,8 +114,7 @@ pub fn warning(safety: &Safety) -> Option<String> {
     }
 }
 
-/// What Tor does, where nothing keeps it from that; for what is wrong there is
-/// [`crate::doctor::tor_trouble`].
+/// Describes Tor's state. For problems, see [`crate::doctor::tor_trouble`].
 pub fn tor(tor: &TorLine) -> String {
     let percent = tor.percent.unwrap_or(0);
     match (tor.state, tor.which) {
@@ -131,7 +130,7 @@ pub fn tor(tor: &TorLine) -> String {
     }
 }
 
-/// Which way a connection goes, behind the name of whom it is with.
+/// Describes a connection's route. The text follows the remote party's name.
 pub fn way(line: &WayLine) -> String {
     let way = match (line.way, line.what) {
         (Way::Onion, _) => "through Tor, with both ends hidden",
@@ -144,14 +143,14 @@ pub fn way(line: &WayLine) -> String {
     if line.up { way.to_owned() } else { format!("not connected; {way}") }
 }
 
-/// Whether contacts reach one without a relay, where there is something to say.
+/// Describes if contacts can reach the user without a relay, when that is relevant.
 pub fn service(safety: &Safety) -> Option<&'static str> {
     match safety.onion_service {
         OnionServiceState::Up => Some("can reach you through Tor, without a relay"),
         OnionServiceState::Announcing => {
             Some("will soon be able to reach you through Tor, without a relay")
         }
-        // Such a Tor lets others use it for no more.
+        // Without its control port, this Tor can only make outbound connections.
         _ if safety.on && safety.tor.control == Some(false) => Some(
             "can reach you only through relays, because this Tor does not let torTalk create an \
              onion service",

@@ -1,25 +1,24 @@
-//! "Where is my message?": what has happened to it, and what comes next. Nothing is said
-//! that nobody has confirmed.
+//! "Where is my message?": a message's delivery history and next step. Only confirmed facts are
+//! reported.
 
 use tortalk_node::control::protocol::{DeliveryState, EvidenceLine, MessageLine};
 
 use super::Sentence;
 
-/// Carriers that have a step of their own; of the others only the number is said.
+/// Maximum carriers listed individually. The rest are only counted.
 const CARRIERS_SHOWN: usize = 3;
 
-/// One thing that has happened to a message, or the one that comes next.
+/// One past or pending step of a message's delivery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Step<'a> {
-    /// What.
+    /// The step's description.
     pub said: Sentence<'a>,
-    /// When, in Unix milliseconds; what has no time has not happened yet.
+    /// The time in Unix milliseconds, or `None` for a pending step.
     pub at: Option<u64>,
 }
 
-/// What has happened to a message with its evidence, oldest first, and what comes next.
-/// `name` is what the recipient is called in a sentence, `accepted` whether they have
-/// accepted us.
+/// Returns a message's steps from its evidence, oldest first, followed by the pending step. `name`
+/// is the recipient's display name, and `accepted` is true if they have accepted us.
 pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec<Step<'a>> {
     let carriers = carriers(&message.evidence);
     let mut steps = vec![Step { said: Sentence::Wrote, at: Some(message.sent_at) }];
@@ -39,7 +38,7 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
             "read" => Sentence::Read(name),
             "cancelled" => Sentence::YouStopped,
             "gave_up" => Sentence::GaveUp(name),
-            // Something that this version has no word for.
+            // A kind unknown to this version.
             _ => continue,
         };
         steps.push(Step { said, at: Some(line.at) });
@@ -57,7 +56,7 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
     steps
 }
 
-/// Who took it along, each once, in the order in which they did.
+/// Returns the distinct carriers in the order in which they took the message.
 pub(super) fn carriers(evidence: &[EvidenceLine]) -> Vec<&EvidenceLine> {
     let mut carriers: Vec<&EvidenceLine> = Vec::new();
     for line in evidence.iter().filter(|line| line.kind == "handed") {
@@ -68,7 +67,7 @@ pub(super) fn carriers(evidence: &[EvidenceLine]) -> Vec<&EvidenceLine> {
     carriers
 }
 
-/// `None` for somebody who was told of before, or is one of a number.
+/// Returns a carrier's step, or `None` if it was already listed or is only counted.
 fn took<'a>(
     line: &'a EvidenceLine,
     carriers: &[&EvidenceLine],

@@ -1,5 +1,5 @@
-//! Paints every picture that the documents show, from made-up people: `shots FOLDER`.
-//! `cargo xtask shots` runs it on a screen of its own.
+//! Renders every screenshot in the documentation from fixture data: `shots FOLDER`.
+//! `cargo xtask shots` runs it on a virtual display.
 #![forbid(unsafe_code)]
 
 mod people;
@@ -20,16 +20,16 @@ use tortalk_desktop::words::Words;
 
 use scenes::{SIZE, Scene};
 
-/// Frames until fonts, sizes and what follows from a click have settled.
+/// Frames to wait for fonts, sizes and the effects of a click to settle.
 const SETTLED: u32 = 12;
-/// A picture with fewer colours shows nothing.
+/// A screenshot with fewer colours counts as blank.
 const COLOURS_MIN: usize = 24;
 
 struct Shots {
     todo: VecDeque<Scene>,
     memory: Memory,
     folder: PathBuf,
-    /// Frames since the scene began.
+    /// Frames since the scene started.
     frames: u32,
     taken: Arc<Mutex<Option<Arc<ColorImage>>>>,
     faults: Arc<Mutex<Vec<String>>>,

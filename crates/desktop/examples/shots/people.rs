@@ -1,20 +1,20 @@
-//! Made-up people, and what they have written.
+//! Fixture contacts and their messages.
 
 use tortalk_node::control::protocol::{
     ChatLine, ContactLine, EvidenceLine, MessageLine, NearbyLine, RequestedLine,
 };
 
-/// A day of 2026, 16:00 in Greenwich.
+/// A day in 2026, 16:00 UTC.
 pub(crate) const NOW: u64 = 1_773_331_200_000;
 const MINUTE: u64 = 60_000;
 
 pub(crate) const ALICE: &str = "51a00f3751a00f37";
 pub(crate) const BOB: &str = "0b0b22710b0b2271";
 pub(crate) const CAROL: &str = "77c04d0577c04d05";
-/// Somebody new, who calls himself Bob, too.
+/// A stranger who also uses the name Bob.
 pub(crate) const OTHER_BOB: &str = "39f1710539f17105";
 
-/// The vectors of the specification have this invite.
+/// An invite from the specification's test vectors.
 pub(crate) const INVITE: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzaj\
     zo4hkq7ixl5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww\
     23lnnvww23lnnvww23lnnvww23lnnvwwqbz3pktza";
@@ -41,7 +41,7 @@ pub(crate) fn near(identity: &str, name: &str) -> NearbyLine {
     NearbyLine { identity: identity.into(), own_name, contact: None, wants_contact: false }
 }
 
-/// A message; `state` is that of one of mine.
+/// Builds a message. `state` is the delivery state of an outgoing one.
 pub(crate) fn said(who: &str, text: &str, minutes_ago: u64, state: Option<&str>) -> MessageLine {
     let at = NOW - minutes_ago * MINUTE;
     MessageLine {
@@ -72,7 +72,7 @@ fn evidence(kind: &str, name: Option<&str>, minutes_ago: u64) -> EvidenceLine {
     }
 }
 
-/// What Alice and Bob have written, with every state that a message can have.
+/// Returns the conversation between Alice and Bob, which covers every delivery state.
 pub(crate) fn talk() -> Vec<MessageLine> {
     const DAY: u64 = 24 * 60;
     let mut bridge = said(
@@ -113,7 +113,7 @@ pub(crate) fn talk() -> Vec<MessageLine> {
     ]
 }
 
-/// One greeting in many scripts.
+/// Returns messages in many scripts.
 pub(crate) fn scripts() -> Vec<MessageLine> {
     let mine = Some("delivered");
     let lines = [
@@ -132,7 +132,7 @@ pub(crate) fn scripts() -> Vec<MessageLine> {
     lines.into_iter().enumerate().map(line).collect()
 }
 
-/// The other conversations of the list.
+/// Returns the other conversations in the chat list.
 pub(crate) fn others() -> Vec<(ContactLine, ChatLine)> {
     let line = |identity: &str, name: &str, here, text: &str, ago, state: Option<&str>| {
         let last = said(identity, text, ago, state);

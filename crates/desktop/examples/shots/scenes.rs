@@ -1,4 +1,4 @@
-//! What each picture shows.
+//! The scene for each screenshot.
 
 use tortalk_desktop::state::{
     Action, Dialog, Finding, News, Order, Page, PersonId, Stage, State, Unsent, Verdict, Why,
@@ -12,10 +12,10 @@ use tortalk_node::control::protocol::{
 
 use crate::people;
 
-/// Width and height of a picture that says nothing else.
+/// Default screenshot size.
 pub(crate) const SIZE: eframe::egui::Vec2 = eframe::egui::vec2(1280.0, 860.0);
 
-/// A picture.
+/// The setup for one screenshot.
 pub(crate) struct Scene {
     pub(crate) name: &'static str,
     pub(crate) state: State,
@@ -23,7 +23,7 @@ pub(crate) struct Scene {
     pub(crate) dark: bool,
     pub(crate) scale: f32,
     pub(crate) size: Option<eframe::egui::Vec2>,
-    /// Where somebody clicks first.
+    /// Position to click before the screenshot is taken.
     pub(crate) click: Option<[f32; 2]>,
     talk: Vec<MessageLine>,
     safety: Box<Safety>,
@@ -50,7 +50,7 @@ impl Scene {
         scene
     }
 
-    /// A window with everybody in it.
+    /// Opens the profile and loads all fixture contacts.
     fn open(&mut self) {
         self.hear(News::Opened { shared: false });
         let mut contacts = vec![people::contact(people::BOB, "Bob", false)];
@@ -82,7 +82,7 @@ impl Scene {
         self.state.looking = true;
     }
 
-    /// Does what somebody does, and answers what the window asks then.
+    /// Applies a user action and answers the resulting requests.
     pub(crate) fn act(&mut self, action: Action) {
         let orders = self.state.act(action);
         self.carry_out(orders);
@@ -130,7 +130,7 @@ impl Scene {
         }
     }
 
-    /// Safety is on, with Tor so.
+    /// Turns Safety on with the given Tor status.
     fn safe(&mut self, tor: TorLine) {
         let way = |what, name: &str, way| WayLine { what, name: name.into(), way, up: true };
         let network = |interface: &str, identity: &str, trusted| NetworkLine {
@@ -212,7 +212,7 @@ fn status() -> Status {
 
 const RELAY: &str = "https://relay.example:8443";
 
-/// All of them.
+/// Returns all scenes.
 pub(crate) fn all() -> Vec<Scene> {
     let unsent = Unsent {
         to: people::BOB.into(),
@@ -296,7 +296,7 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("scripts", |scene| {
             scene.talk = people::scripts();
-            // Stored after all that the list knows of.
+            // Row numbers above any in the chat list.
             for (at, message) in scene.talk.iter_mut().enumerate() {
                 (message.row, message.message_id) = (at as u64 + 1_000, format!("m{at}"));
             }

@@ -14,7 +14,7 @@ use crate::state::{News, Order, PersonId, State, Why};
 /// Messages and contact requests that have not been notified yet.
 #[derive(Default)]
 pub(super) struct Backlog {
-    /// Milliseconds since 1970. Anything stored earlier belongs to a previous run.
+    /// Unix time in milliseconds. Anything stored earlier belongs to a previous run.
     started_at: u64,
     /// The newest row of each contact that was notified or is in `messages`.
     newest_row: BTreeMap<PersonId, u64>,
@@ -57,7 +57,7 @@ impl Backlog {
         }
     }
 
-    /// The notifications that can be shown now.
+    /// Removes and returns the notifications that can be shown now.
     pub(super) fn take_ready(&mut self, state: &State) -> Vec<Order> {
         let unnamed = |who| Order::Notify { who, name: String::new(), text: String::new() };
         let mut orders: Vec<Order> = self.requests.drain(..).map(unnamed).collect();

@@ -1,4 +1,4 @@
-//! The question after closing the window on a desktop without a tray.
+//! The prompt shown when the window is closed on a desktop without a tray.
 
 use eframe::egui::Ui;
 

@@ -7,7 +7,7 @@ use eframe::egui::{Context, Event};
 /// After this long without input, new messages stay unread and notify.
 const IDLE_AFTER: Duration = Duration::from_secs(60);
 
-/// The time of the last input, by the wall clock: `Instant` stands still during suspend.
+/// Wall-clock time of the last input. `Instant` is unsuitable because it stops during suspend.
 pub(super) struct Idle {
     last_input: SystemTime,
 }

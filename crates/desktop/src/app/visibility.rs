@@ -7,7 +7,7 @@ use eframe::egui::{Context, ViewportCommand};
 /// A hidden app waits this long for a tray, which starts late at login and may restart.
 const TRAY_GRACE: Duration = Duration::from_secs(5);
 
-/// The way to bring an existing window to the front.
+/// Strategy for bringing an existing window to the front.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Raising {
     /// By a request to the window manager.
@@ -31,7 +31,7 @@ enum Window {
     Absent,
 }
 
-/// The state of the window, as far as it outlives one.
+/// Window state that outlives any single window.
 pub(super) struct Visibility {
     window: Window,
     request: Option<WindowRequest>,

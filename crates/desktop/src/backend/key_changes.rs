@@ -33,7 +33,7 @@ impl Desk {
 
     pub(super) async fn recover(&mut self, what: Recover) {
         let prepared = match (&what, self.bare_address().await) {
-            // Closing the node would drop every link, and restart Tor, for nothing.
+            // Closing the node would needlessly drop every link and restart Tor.
             (Recover::Make, Some(address)) => Ok(Pending::new_code(address)),
             _ => {
                 let dir = self.dir.clone();
@@ -70,7 +70,7 @@ impl Desk {
         self.go_on(done).await;
     }
 
-    /// The open profile's invite without mailbox and relays, as a recovery sheet shows it.
+    /// Returns the open profile's invite without mailbox and relays, as a recovery sheet shows it.
     async fn bare_address(&self) -> Option<String> {
         let answer = self.open.as_ref()?.session.request(Request::Address).await;
         let Ok(Response::Address(address)) = answer else { return None };
@@ -78,7 +78,7 @@ impl Desk {
         Some(Invite::Bare { identity }.to_text())
     }
 
-    /// Does something to the profile for which no node may have it open.
+    /// Closes the node and runs `work`, which needs exclusive access to the profile.
     async fn alone<T: Send + 'static>(
         &mut self,
         work: impl FnOnce() -> Result<T, NoticeText> + Send + 'static,
@@ -90,7 +90,7 @@ impl Desk {
         tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(error.into()))
     }
 
-    /// Opens the profile again after [`Self::alone`], and tells what came of it.
+    /// Reopens the profile after [`Self::alone`] and reports the result.
     async fn go_on(&mut self, done: Result<(), NoticeText>) {
         if self.open.is_none() {
             self.open().await;

@@ -1,4 +1,5 @@
-//! How what is behind the window tells it something, in an order that it can trust.
+//! The channel from background threads to the UI, which keeps responses and node events
+//! consistently ordered.
 
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, mpsc};
 
@@ -6,37 +7,37 @@ use tortalk_node::control::event::EventLine;
 
 use crate::state::News;
 
-/// So often an answer is asked for that events overtake. While more come than that, the last
-/// one is as good as the next.
+/// Maximum attempts for a query that races with events. Under a steady stream of events, further
+/// retries would be no fresher.
 const ASKED_MAX: usize = 8;
 
-/// How anything behind the window tells it something.
+/// Sends events from background threads to the UI.
 #[derive(Clone)]
 pub struct Tell {
     news: mpsc::Sender<News>,
     wake: Arc<OnceLock<Wake>>,
-    /// How many events were told.
+    /// Number of node events sent so far.
     events: Arc<Mutex<u64>>,
 }
 
 type Wake = Box<dyn Fn() + Send + Sync>;
 
 impl Tell {
-    /// With the end at which the window listens.
+    /// Creates a sender and the UI's receiver.
     pub fn new() -> (Self, mpsc::Receiver<News>) {
         let (news, heard) = mpsc::channel();
         (Self { news, wake: Arc::default(), events: Arc::default() }, heard)
     }
 
-    /// From now on `wake` lets the window look.
+    /// Sets the callback that wakes the UI after each send.
     pub fn wake_with(&self, wake: impl Fn() + Send + Sync + 'static) {
-        // There is one window, and it comes once.
+        // Set only once: there is a single UI.
         let _there_already = self.wake.set(Box::new(wake));
     }
 
-    /// Tells the window.
+    /// Sends an event to the UI.
     pub fn news(&self, news: News) {
-        // A window that is gone need not know.
+        // The UI may already have exited.
         if self.news.send(news).is_ok()
             && let Some(wake) = self.wake.get()
         {
@@ -44,16 +45,16 @@ impl Tell {
         }
     }
 
-    /// Tells the window what happened.
+    /// Forwards a node event to the UI.
     pub(super) fn event(&self, event: EventLine) {
         let mut events = self.events();
         *events += 1;
         self.news(News::Event(event));
     }
 
-    /// Tells the window how things stand, as `ask` finds them. Events come another way: an
-    /// answer from before one that the window knows already would undo it there, and is
-    /// asked for again.
+    /// Runs the query `ask` and sends its result to the UI. Events travel separately, and a
+    /// response older than an event that the UI has already applied would undo it, so the query is
+    /// retried if an event was sent in the meantime.
     pub(super) async fn standing<A: Future<Output = News>>(&self, ask: impl Fn() -> A) {
         for asked in 1.. {
             let before = *self.events();
@@ -80,8 +81,8 @@ mod tests {
     use super::*;
     use crate::state::Why;
 
-    /// Asks while so many answers are overtaken; how often, and whether the last news is the
-    /// last answer.
+    /// Runs a query whose first `times` attempts race with an event. Returns the number of
+    /// attempts, and true if the last item sent is the latest response.
     fn ask_while_overtaken(times: usize) -> (usize, bool) {
         let (tell, heard) = Tell::new();
         let asked = Cell::new(0);

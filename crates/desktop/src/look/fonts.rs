@@ -1,4 +1,4 @@
-//! The fonts that the program carries, and who made them.
+//! The bundled fonts and their credits.
 
 use std::{
     io::Read as _,
@@ -10,7 +10,7 @@ use flate2::read::GzDecoder;
 
 use super::text::emoji;
 
-/// The family that holds the icons.
+/// Name of the icon font family.
 pub(super) const ICONS: &str = "icons";
 
 struct Unpacked {
@@ -19,7 +19,7 @@ struct Unpacked {
     emoji: Vec<u8>,
 }
 
-/// Unpacked once, however many windows or tests there are.
+/// Returns the fonts, decompressed once per process.
 fn unpacked() -> &'static Unpacked {
     static FONTS: OnceLock<Unpacked> = OnceLock::new();
     FONTS.get_or_init(|| {
@@ -40,8 +40,8 @@ fn unpack(packed: &[u8]) -> Vec<u8> {
     font
 }
 
-/// Inter in three weights, and behind each the colour emoji; icons. For all other scripts egui
-/// asks the system.
+/// Returns the font definitions: Inter in three weights, each falling back to colour emoji, and the
+/// icon font. egui uses system fonts for all other scripts.
 pub(super) fn definitions() -> FontDefinitions {
     let files = unpacked();
     let mut fonts = FontDefinitions::empty();
@@ -62,20 +62,20 @@ pub(super) fn definitions() -> FontDefinitions {
     fonts
 }
 
-/// A work of others that the program carries.
+/// A bundled third-party work.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Credit {
-    /// Its name.
+    /// The name of the work.
     pub what: &'static str,
-    /// Who made it.
+    /// The author.
     pub by: &'static str,
     /// The short name of the licence.
     pub licence: &'static str,
-    /// All of its words.
+    /// The full licence text.
     pub text: &'static str,
 }
 
-/// What a page of credits has to name.
+/// Returns the works that the credits page must list.
 pub fn credits() -> &'static [Credit] {
     &[
         Credit {

@@ -1,9 +1,9 @@
-//! Text of every script on top of egui 0.37: right-to-left order, typing, colour emoji.
+//! Text in every script on top of egui 0.37: right-to-left order, editing and colour emoji.
 //!
-//! * [`bidi`] puts the words of a line in the order of UAX #9.
-//! * [`emoji`] sends emoji to a colour font of their own.
-//! * [`places`] knows where each character stands, for who marks or clicks some of them.
-//! * [`field`] is egui's `TextEdit` with clicks, arrows and selection that follow that order.
+//! * [`bidi`] orders the words of a line according to UAX #9.
+//! * [`emoji`] routes emoji to a separate colour font.
+//! * [`places`] maps between characters and positions, for selection and clicks.
+//! * [`field`] is egui's `TextEdit` with bidi-aware clicks, arrow keys and selection.
 //! * [`registry`] tracks the fields on screen and their popups.
 pub mod bidi;
 mod context_menu;

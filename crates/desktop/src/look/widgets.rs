@@ -1,5 +1,5 @@
-//! The parts that every view is made of. Each says its role and name to screen readers, shows
-//! where the pointer and the keyboard are, and mirrors itself where people read from right to left.
+//! The widgets that views are built from. Each reports its role and name to screen readers, shows
+//! hover and keyboard focus, and mirrors in right-to-left layouts.
 
 mod button;
 mod field;
@@ -21,7 +21,7 @@ use eframe::egui::{
 
 use super::theme;
 
-/// Something to click that the caller paints. `id` tells it apart from its neighbours in `ui`.
+/// Adds a clickable area that the caller paints. `id` distinguishes it from its siblings in `ui`.
 pub fn hit(
     ui: &Ui,
     rect: Rect,
@@ -33,7 +33,7 @@ pub fn hit(
     response
 }
 
-/// Two pixels of accent around what has the keyboard.
+/// Paints a 2 px accent ring if the widget has keyboard focus.
 pub fn focus_ring(ui: &Ui, response: &Response, rect: Rect, radius: u8) {
     if response.has_focus() {
         ui.painter().rect_stroke(
@@ -45,12 +45,12 @@ pub fn focus_ring(ui: &Ui, response: &Response, rect: Rect, radius: u8) {
     }
 }
 
-/// 0 to 1 while the pointer is on it.
+/// Returns the hover animation's progress, from 0 to 1.
 pub fn hover(ui: &Ui, response: &Response) -> f32 {
     theme::animate(ui, response.id.with("hover"), response.hovered(), 0.1)
 }
 
-/// A colour between two others.
+/// Interpolates between two colours.
 pub fn mix(a: Color32, b: Color32, share: f32) -> Color32 {
     a.lerp_to_gamma(b, share)
 }

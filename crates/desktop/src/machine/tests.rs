@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::*;
 
-/// What is told about these files in a German window.
+/// Returns the events from scanning these files with a German UI.
 fn told(paths: Vec<PathBuf>) -> Vec<News> {
     let (tell, heard): (Tell, Receiver<News>) = Tell::new();
     read_dropped(paths, &Arc::new(Words::of("de")), &tell);

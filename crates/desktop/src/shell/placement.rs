@@ -17,7 +17,7 @@ const TITLE_BAR: Vec2 = vec2(0.0, 24.0);
 /// The area of a monitor.
 pub(super) type Monitor = Rect;
 
-/// The connected monitors, the primary one first.
+/// Returns the connected monitors, the primary one first.
 pub(super) fn monitors(event_loop: &ActiveEventLoop) -> Vec<Monitor> {
     let all = event_loop.primary_monitor().into_iter().chain(event_loop.available_monitors());
     all.map(|monitor| {
@@ -28,7 +28,7 @@ pub(super) fn monitors(event_loop: &ActiveEventLoop) -> Vec<Monitor> {
     .collect()
 }
 
-/// The geometry that the window has when it is not maximised, and whether it is.
+/// The window's unmaximised geometry and its maximised state.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Placement {
     /// The frame's top left corner; `None` leaves it to the window manager.
@@ -38,7 +38,7 @@ pub(super) struct Placement {
 }
 
 impl Placement {
-    /// The stored placement, adjusted so that the window is on one of today's monitors.
+    /// Returns the stored placement, adjusted so that the window is on a connected monitor.
     pub(super) fn restore(prefs: &Prefs, monitors: &[Monitor]) -> Self {
         let stored = prefs.size.map(Vec2::from).filter(|size| size.is_finite());
         let mut size = stored.unwrap_or(DEFAULT_SIZE).max(MIN_SIZE);
@@ -70,7 +70,7 @@ impl Placement {
         self.maximized
     }
 
-    /// Follows what the user does to the window.
+    /// Updates the placement as the user moves or resizes the window.
     pub(super) fn track(&mut self, window: &Window) {
         // Until it is shown, the window manager has not placed it.
         if window.is_visible() == Some(false) || window.is_minimized() == Some(true) {
@@ -85,7 +85,7 @@ impl Placement {
         }
     }
 
-    /// `prefs` with this placement.
+    /// Returns `prefs` with this placement.
     pub(super) fn stored_in(self, prefs: &Prefs) -> Prefs {
         Prefs {
             size: Some(self.size.into()),

@@ -1,4 +1,4 @@
-//! What a person does, and what follows from it.
+//! User actions and their handling.
 
 use std::path::PathBuf;
 
@@ -12,120 +12,120 @@ use super::{
 };
 use crate::notice_text::NoticeText;
 
-/// Hits of a search.
+/// Maximum number of search results.
 const HITS: usize = 100;
 
-/// Something that a person does. Views return these.
+/// A user action, as returned by views.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Action {
     /// Choose one of several profiles.
     Choose(PathBuf),
-    /// Start for the first time, with this name.
+    /// Create the first profile, with this display name.
     Begin(String),
     /// Open the profile with this passphrase.
     Unlock(Secret),
-    /// Go on with what is saved of a damaged profile.
+    /// Continue with what can be salvaged from a damaged profile.
     Repair,
-    /// Show something beside the list.
+    /// Navigate to a page.
     Go(Page),
-    /// From settings and the like to what was there before.
+    /// Return from settings or a similar page to the previous one.
     Back,
-    /// Open what lies above everything.
+    /// Open a dialog.
     Ask(Dialog),
-    /// Close it.
+    /// Close the dialog.
     Close,
-    /// Close the notice.
+    /// Dismiss the notice.
     Understood,
-    /// Send a text.
+    /// Send a text message.
     Send(PersonId, String),
-    /// Something was begun, and how it reads now.
+    /// Update the draft for a contact.
     Draft(PersonId, String),
-    /// Try again to send what the node did not take, as it reads now.
+    /// Retry a message that the node rejected, with its current text.
     Again(Unsent, String),
-    /// Let go of it.
+    /// Discard a rejected message.
     Forget(Unsent),
     /// Stop trying to deliver a message.
     Cancel(String),
-    /// Send the text of a message anew, as another message.
+    /// Send a message's text again, as a new message.
     Resend(PersonId, String),
-    /// Read on in a conversation.
+    /// Load another page of a conversation.
     More(PersonId, Toward),
-    /// Go to the newest message of a conversation, which was not read.
+    /// Jump to the newest message of a conversation, which is not loaded.
     Latest(PersonId),
-    /// Somebody has seen this message, and those right above it that were new with it.
+    /// Mark this message as read, along with the unread ones directly above it.
     Seen(PersonId, u64),
-    /// A message is with somebody: with whom?
+    /// Fetch the carriers of a message.
     Carriers(String),
-    /// Where is this message?
+    /// Show the delivery details of a message.
     Where(String),
-    /// That is known now.
+    /// Close the delivery details.
     WhereDone,
-    /// An invite stands in a text and was chosen.
+    /// Open an invite found in a text.
     Invite(String),
-    /// Add somebody by their invite, with a name or without.
+    /// Add a contact by invite, with an optional name.
     Add {
         /// `mesh:…`
         invite: String,
-        /// What to call them; may be empty.
+        /// The local name for the contact; may be empty.
         name: String,
-        /// What to say with it; may be empty.
+        /// The greeting to send; may be empty.
         text: String,
     },
-    /// Accept who asks.
+    /// Accept a contact request.
     Accept(PersonId),
-    /// Forget who asks; they are not told.
+    /// Discard a contact request without notifying the sender.
     Ignore(PersonId),
-    /// Call somebody something else.
+    /// Rename a contact.
     Rename(PersonId, String),
-    /// The numbers were compared.
+    /// Record the result of comparing safety numbers.
     Verify(PersonId, bool),
-    /// Let nothing of theirs in.
+    /// Block a contact.
     Block(PersonId),
-    /// Let it in again.
+    /// Unblock a contact.
     Unblock(PersonId),
-    /// Make a contact a stranger again.
+    /// Remove a contact.
     Remove(PersonId),
-    /// Make no sound for somebody, or do again.
+    /// Mute or unmute a contact.
     Mute(PersonId, bool),
-    /// Somebody or something was chosen by typing.
+    /// Record that a contact or command was chosen by typing.
     Used(String),
-    /// Search; with no words it is over.
+    /// Search. An empty query ends the search.
     Search(String, Option<PersonId>),
-    /// Show a hit in its conversation.
+    /// Show a search result in its conversation.
     Jump(PersonId, u64),
-    /// The conversation shows it.
+    /// Record that the conversation has scrolled to the result.
     Jumped,
     /// Turn Safety on or off.
     Safety(bool),
-    /// Trust the network that an interface is on, or do so no more.
+    /// Trust or distrust the network that an interface is on.
     Trust(String, bool),
-    /// Let connections take other ways through Tor.
+    /// Switch to new Tor circuits.
     NewWays,
-    /// The own name.
+    /// Set the user's display name.
     SetName(String),
-    /// Who may see me.
+    /// Set who can see the user.
     SetVisible(Visible),
-    /// Change a setting of `settings.toml`; `null` is its default.
+    /// Change a setting in `settings.toml`; `null` restores its default.
     Set(&'static str, Value),
     /// Add a relay.
     AddRelay {
-        /// Its address.
+        /// The relay's URL.
         url: String,
-        /// Without TLS beyond this machine.
+        /// Allows a connection without TLS to a remote host.
         insecure: bool,
     },
     /// Remove a relay.
     RemoveRelay(String),
-    /// Let the changed settings hold.
+    /// Restart the node to apply changed settings.
     Restart,
     /// Change the passphrase.
     ChangePassphrase {
-        /// The one that holds.
+        /// The current passphrase.
         old: Option<Secret>,
         /// The new one; `None` removes it.
         new: Option<Secret>,
     },
-    /// Do something with the recovery code.
+    /// Start a recovery operation.
     Recover(Recover),
     /// Confirm that the new recovery sheet is stored safely.
     ConfirmSheet,
@@ -137,16 +137,16 @@ pub enum Action {
     UseEmoji(&'static str),
     /// Choose the skin tone for emoji.
     SetSkinTone(usize),
-    /// Let `doctor` look.
+    /// Run the `doctor` checks.
     Examine,
-    /// Somebody looks at the window, or does not any more.
+    /// Record whether the user is looking at the window.
     Look(bool),
-    /// Let the machine around the window do something.
+    /// Execute a platform command.
     Machine(Machine),
 }
 
 impl State {
-    /// Takes in what a person does.
+    /// Handles a user action and returns the resulting effects.
     pub fn act(&mut self, action: Action) -> Vec<Order> {
         match action {
             Action::Choose(dir) => {
@@ -198,7 +198,7 @@ impl State {
                 if !looking
                     && let Some(thread) = open.as_ref().and_then(|who| self.threads.get_mut(who))
                 {
-                    // What comes from now on is new to somebody who comes back.
+                    // Messages that arrive from now on are new to the user on return.
                     thread.first_unread = None;
                 }
                 open.filter(|_| looking).map(Order::Withdraw).into_iter().collect()
@@ -337,7 +337,7 @@ impl State {
         }
     }
 
-    /// What is said above the open conversation was read.
+    /// Dismisses the notice above the open conversation.
     fn drop_remark(&mut self) {
         if let Page::Chat(who) = &self.page {
             self.remarks.remove(who);
@@ -354,14 +354,14 @@ impl State {
         let mut orders = Vec::new();
         match &page {
             Page::Chat(who) => {
-                // The line above the first unread message stands until one comes back.
+                // The unread divider stays until the user reopens the conversation.
                 if self.page != page
                     && let Some(thread) = self.threads.get_mut(who)
                 {
                     thread.first_unread = None;
                     thread.note_unread();
                 }
-                // A part from the middle, where a search has led, is let go of.
+                // Discard a range from the middle of the history that a search jumped to.
                 if self.threads.get(who).is_none_or(|thread| thread.newer == End::Open) {
                     orders.extend(self.latest(who));
                 }
@@ -383,7 +383,7 @@ impl State {
         orders
     }
 
-    /// Asks for the relays of the contact in view.
+    /// Requests the relays of the contact in view.
     pub(super) fn ask_contact_relays(&self) -> Option<Order> {
         let (Page::Chat(who) | Page::Contact(who)) = &self.page else { return None };
         let request = Request::ContactRelays { who: who.as_str().to_owned() };
@@ -413,13 +413,13 @@ impl State {
         orders
     }
 
-    /// Precedes an order that closes the profile with a write of the notes, which are read back
+    /// Precedes an effect that closes the profile with a write of the notes, which are read back
     /// when the profile reopens.
     pub(super) fn after_saving_notes(&mut self, order: Order) -> Vec<Order> {
         self.write_notes().into_iter().chain([order]).collect()
     }
 
-    /// Notes how one gets back from a page that is no conversation.
+    /// Updates the back stack for navigation to `to`.
     fn note_way(&mut self, to: &Page) {
         if !to.has_way_back() {
             self.trail.clear();
@@ -492,7 +492,7 @@ impl State {
         self.notice = Some(Notice { about, line, tone: Tone::Problem });
     }
 
-    /// A profile is open: everything that the window shows is asked for.
+    /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn opened(&mut self) -> Vec<Order> {
         self.stage = Stage::Open;
         self.findings = Findings::default();
@@ -506,7 +506,7 @@ impl State {
         orders
     }
 
-    /// What can be asked anew at any time, after something was missed too.
+    /// Requests all state that can be refreshed at any time, including after missed events.
     pub(super) fn ask_all(&mut self) -> Vec<Order> {
         let mut orders = vec![
             Order::Ask(Request::Status, Why::Status),
@@ -524,7 +524,7 @@ impl State {
         orders
     }
 
-    /// What is to be written down, if anything has changed. Called now and then, and
+    /// Returns the effect that saves the notes, if they have changed. Called periodically and
     /// before the window closes.
     pub fn write_notes(&mut self) -> Option<Order> {
         if self.stage != Stage::Open || !std::mem::take(&mut self.notes.changed) {
@@ -544,7 +544,7 @@ pub(super) fn set(key: &str, value: Value, why: Why) -> Vec<Order> {
     vec![Order::Ask(Request::Set { key: key.to_owned(), value }, why)]
 }
 
-/// What changes a contact and nothing else.
+/// Handles the actions that only modify a contact.
 fn change(action: Action) -> Vec<Order> {
     let digits = |who: &PersonId| who.as_str().to_owned();
     let (request, who) = match action {

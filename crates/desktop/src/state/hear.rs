@@ -1,4 +1,4 @@
-//! What the node and the machine say, and what follows from it.
+//! Handling of events from the node and the platform.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -15,7 +15,7 @@ use super::{
 use crate::notice_text::NoticeText;
 
 impl State {
-    /// Takes in what came from outside.
+    /// Handles a backend event and returns the resulting effects.
     pub fn hear(&mut self, news: News) -> Vec<Order> {
         match news {
             News::Stage(stage) => {
@@ -30,7 +30,7 @@ impl State {
                 self.passphrase.is_set = is_set;
                 Vec::new()
             }
-            // These were under way when the profile was locked.
+            // These were in flight when the profile was locked.
             News::Event(_) | News::Answer(..) if matches!(self.stage, Stage::Locked { .. }) => {
                 Vec::new()
             }
@@ -47,7 +47,7 @@ impl State {
                 self.opened()
             }
             News::Event(event) => self.happened(event),
-            // It was asked for before somebody went to another part of the conversation.
+            // Stale page: the user has since jumped to another part of the conversation.
             News::Answer(Why::Page(who, .., part), _)
                 if self.threads.get(&who).is_none_or(|thread| thread.part != part) =>
             {
@@ -74,7 +74,7 @@ impl State {
                 }
                 Vec::new()
             }
-            // The window deals with these itself.
+            // The app handles these itself.
             News::Raise(_) | News::Tray(_) | News::LessMotion(_) => Vec::new(),
             News::Dropped(file, found) => {
                 self.read_dropped(&file, found);
@@ -122,7 +122,7 @@ impl State {
         }
     }
 
-    /// A change of the passphrase, or a recovery operation, has ended.
+    /// Clears the busy flags after a passphrase change or a recovery operation.
     const fn end_profile_change(&mut self) {
         self.passphrase.is_changing = false;
         (self.recovery.busy, self.recovery.replaces_key) = (false, false);
@@ -222,7 +222,8 @@ impl State {
         }
     }
 
-    /// Which way connections go is told when Safety changes, and not when they come and go.
+    /// Refreshes the routes on the Safety page. The node reports them when Safety changes, but not
+    /// when connections open or close.
     fn ask_ways(&self) -> Option<Order> {
         (self.page == Page::Safety).then_some(Order::Ask(Request::Safety, Why::Safety))
     }
@@ -322,7 +323,7 @@ impl State {
         who
     }
 
-    /// A contact has another identity: what was begun to them, and the page, go with it.
+    /// Moves the draft and the open page to a contact's new identity.
     fn moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Order> {
         let (from, to) = (before.as_str(), now.as_str());
         if let Some(draft) = self.notes.drafts.remove(from) {
@@ -428,7 +429,7 @@ impl State {
         Vec::new()
     }
 
-    /// Answers to what has changed something.
+    /// Handles responses to mutating requests.
     fn changed(&mut self, why: Why, response: Response) -> Vec<Order> {
         match (why, response) {
             (Why::Settings, Response::Settings(settings)) => return self.take_settings(settings),
@@ -450,7 +451,7 @@ impl State {
             (Why::Added, Response::Contact { contact }) => {
                 let who = self.put(&contact);
                 let mut orders = vec![Order::Ask(Request::Requests, Why::Requests)];
-                // Of several invites the next one is in the dialog at once.
+                // If several invites were dropped, the dialog moves on to the next one.
                 if self.dialog != Some(Dialog::Add) || !self.take_dropped() {
                     self.dialog = None;
                     orders.extend(self.scan_done());
@@ -461,7 +462,7 @@ impl State {
             (Why::Changed(_), Response::Contact { contact }) => {
                 let (differs, blocked) = (!contact.verified, contact.standing == "blocked");
                 let who = self.put(&contact);
-                // Who says that the numbers differ reads on there what to do.
+                // If the numbers differ, the dialog stays open to explain what to do.
                 if self.dialog != Some(Dialog::Verify(who)) || !differs || blocked {
                     self.dialog = None;
                 }
@@ -491,8 +492,7 @@ impl State {
         vec![Order::Ask(Request::Status, Why::Status), Order::Ask(Request::Safety, Why::Safety)]
     }
 
-    /// What a node says of Safety that is older than the question: what its settings say,
-    /// as far as they hold.
+    /// Infers the Safety status of a node that predates the request from the settings in effect.
     fn older_safety(&self) -> Safety {
         let settings = self.settings.as_ref();
         let wanted = settings.is_some_and(|settings| settings.safety_mode);
@@ -510,7 +510,7 @@ impl State {
                 self.evidence = Some(message);
                 Vec::new()
             }
-            // It was cancelled: what holds now?
+            // The message was cancelled: fetch its current state.
             _ => vec![Order::Ask(Request::Message { id: id.clone() }, Why::Evidence(id))],
         }
     }
@@ -544,7 +544,7 @@ impl State {
                 self.node_is_older = true;
                 *self.safety = self.older_safety();
             }
-            // A node of an earlier version has another way to say it.
+            // Older nodes expose this as a setting instead.
             Why::Turned(on) if refusal.kind == ErrorKind::BadRequest => {
                 return set("server.safety_mode", on.into(), Why::Settings);
             }
@@ -553,7 +553,7 @@ impl State {
                 self.tell(About::Page, refusal.into());
                 return orders;
             }
-            // A node of an earlier version knows less; what it does not know is left out.
+            // Older nodes do not support these requests; do without the data.
             Why::Chats
             | Why::Notes
             | Why::Carriers
@@ -573,7 +573,7 @@ impl State {
     }
 }
 
-/// Milliseconds since 1970; what could not be sent has no time of the node's.
+/// Returns the Unix time in milliseconds. An unsent message has no timestamp from the node.
 fn now() -> u64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)

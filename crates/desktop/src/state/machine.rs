@@ -1,4 +1,4 @@
-//! What the machine around the window does for it: clipboard, pictures, camera.
+//! Platform commands and their state: clipboard, images and camera.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -8,14 +8,14 @@ use tortalk_node::invite::Invite;
 use super::{About, Order, PersonId, Sheet, State};
 use crate::prefs::Prefs;
 
-/// Something that the machine around the window is to do.
+/// A command for the platform layer.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Machine {
-    /// Put a text into the clipboard.
+    /// Copy text to the clipboard.
     Copy(String),
-    /// Put the invite into the clipboard, as a picture.
+    /// Copy the invite to the clipboard as a QR code image.
     CopyCode(String),
-    /// Save the invite as a picture; the person is asked where.
+    /// Save the invite as an image, asking the user where.
     SaveCode(String),
     /// Print the invite.
     PrintCode(String),
@@ -23,27 +23,27 @@ pub enum Machine {
     ExportSheet(Export, Sheet),
     /// Delete the temporary files of the recovery sheet.
     DiscardSheet,
-    /// Read an invite from a picture; the person is asked which.
+    /// Scan an invite from an image that the user picks.
     OpenPicture,
-    /// Read one from these files.
+    /// Scan invites from these files.
     ReadPictures(Vec<PathBuf>),
-    /// Read one from the clipboard.
+    /// Scan an invite from the clipboard.
     ReadClipboard,
-    /// Look through the camera, or stop.
+    /// Start or stop the camera.
     Camera(bool),
-    /// Open an address in the browser.
+    /// Open a URL in the browser.
     Browse(String),
-    /// The person likes it so.
+    /// Save and apply these preferences.
     Prefs(Box<Prefs>),
-    /// Start with the computer, or not any more.
+    /// Enable or disable starting at login.
     Autostart(bool),
-    /// Show a folder, or a file.
+    /// Reveal a directory or file.
     Show(PathBuf),
-    /// End torTalk, also in the background.
+    /// Quit, including the background process.
     Quit,
 }
 
-/// A way to get the recovery sheet out of the app.
+/// A destination for the recovery sheet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Export {
     /// To a printer.
@@ -54,59 +54,59 @@ pub enum Export {
     Copy,
 }
 
-/// An invite that is read from a picture or a camera.
+/// State of scanning an invite from an image or camera.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Scan {
-    /// Something is being read.
+    /// True while a scan is in progress.
     pub busy: bool,
-    /// What was read, for the field of the dialog.
+    /// The scanned invite, for the dialog's field.
     pub invite: Option<String>,
-    /// No code was found in it.
+    /// True if the last scan found no invite.
     pub nothing: bool,
     /// The camera.
     pub camera: Camera,
-    /// Several pictures that were dropped at once, as far as they were read.
+    /// Results so far for several images dropped at once.
     pub dropped: Vec<Dropped>,
 }
 
-/// One of several pictures, or one of the invites in it.
+/// The result for one of several dropped images, or for one invite in it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Dropped {
-    /// The name of its file.
+    /// The file name.
     pub file: String,
-    /// What is in it.
+    /// The scan result.
     pub holds: Holds,
 }
 
-/// What is in a picture.
+/// The result of scanning an image.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Holds {
     /// An invite.
     Invite(String),
-    /// None.
+    /// No invite.
     Nothing,
-    /// It was not looked at: why.
+    /// The image could not be read, for this reason.
     Unread(String),
 }
 
-/// The camera.
+/// The camera state.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub enum Camera {
-    /// Nobody looks through it.
+    /// The camera is not in use.
     #[default]
     Off,
-    /// What it saw last.
+    /// The camera is running. Holds its latest frame.
     On(Option<Picture>),
 }
 
-/// A picture of a camera, a byte of grey for each point.
+/// A greyscale camera frame, one byte per pixel.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Picture {
-    /// Points in a row.
+    /// Width in pixels.
     pub width: usize,
-    /// Rows.
+    /// Height in pixels.
     pub height: usize,
-    /// The points, row after row.
+    /// The pixels in row-major order.
     pub grey: Arc<[u8]>,
 }
 
@@ -128,7 +128,7 @@ impl State {
         vec![Order::Machine(machine)]
     }
 
-    /// Nobody is added any more.
+    /// Resets the scan state and stops the camera.
     pub(super) fn scan_done(&mut self) -> Vec<Order> {
         let camera = std::mem::take(&mut self.scan).camera;
         let off = Order::Machine(Machine::Camera(false));
@@ -147,7 +147,7 @@ impl State {
         self.let_machine(Machine::Camera(false))
     }
 
-    /// One of several pictures was read: the texts of its codes, or why there are none.
+    /// Records the result for one of several dropped images: its QR code texts, or an error.
     pub(super) fn read_dropped(&mut self, file: &str, found: Result<Vec<String>, String>) {
         let mut holds: Vec<Holds> = match found {
             Ok(texts) => texts.into_iter().filter(|t| is_invite(t)).map(Holds::Invite).collect(),
@@ -164,7 +164,8 @@ impl State {
         }
     }
 
-    /// Puts the next invite of somebody new into the field. False where there is none.
+    /// Puts the next dropped invite of a non-contact into the field. Returns false if there is
+    /// none.
     pub(super) fn take_dropped(&mut self) -> bool {
         let next = self.scan.dropped.iter().find(|dropped| self.is_new(dropped));
         let Some(Dropped { holds: Holds::Invite(invite), .. }) = next else { return false };

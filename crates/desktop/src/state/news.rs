@@ -7,23 +7,23 @@ use super::{About, Finding, PersonId, Picture, Sheet, Stage, Toward};
 use crate::notice_text::NoticeText;
 use crate::system::tray;
 
-/// Something that came from outside the window.
+/// An event from outside the UI thread.
 #[derive(Debug)]
 pub enum News {
-    /// How far it is with a profile.
+    /// Progress in opening a profile.
     Stage(Stage),
     /// The profile in this folder is being opened.
     Opens(std::path::PathBuf),
     /// A profile is open.
     Opened {
-        /// The node is another program's.
+        /// True if another process runs the node.
         shared: bool,
     },
-    /// Whether the profile that is being opened has a passphrase.
+    /// True if the profile being opened has a passphrase.
     HasPassphrase(bool),
-    /// Something happened at the node.
+    /// An event from the node.
     Event(EventLine),
-    /// The answer to an [`super::Order::Ask`].
+    /// The response to an [`super::Order::Ask`].
     Answer(Why, Result<Response, Refusal>),
     /// The findings of `doctor`.
     Examined(Vec<Finding>),
@@ -33,86 +33,85 @@ pub enum News {
     KeyChange(u8),
     /// A success message.
     Succeeded(About, String),
-    /// A recovery code is to be written down.
+    /// A new recovery sheet for the user to store.
     Sheet(Sheet),
-    /// Something outside of the node is done.
+    /// An operation outside the node has finished.
     Done(About),
     /// The texts of the QR codes in a picture or camera frame; empty if it has none.
     Scanned(Vec<String>),
-    /// One of several pictures was read: its file's name, and the texts of its codes or why
-    /// it was not looked at.
+    /// One of several dropped images was scanned: its file name, and its QR code texts or an error.
     Dropped(String, Result<Vec<String>, String>),
-    /// Nothing is read any more.
+    /// Scanning has finished.
     ScanOver,
-    /// There is no camera any more.
+    /// The camera has stopped.
     CameraOff,
-    /// Whether there is a camera.
+    /// True if a camera is available.
     HasCamera(bool),
-    /// Whether the system asks for less motion.
+    /// True if the system requests reduced motion.
     LessMotion(bool),
-    /// Something happened at the tray.
+    /// A tray event.
     Tray(tray::Event),
     /// A camera frame.
     Seen(Picture),
-    /// Somebody wants to see the window; with an activation token if the desktop gave one.
+    /// A request to raise the window, with an activation token if the desktop provided one.
     Raise(Option<String>),
-    /// Somebody wants to see a conversation, from a notification.
+    /// A request from a notification to show a conversation.
     Show(PersonId),
-    /// torTalk is to end, also in the background.
+    /// A request to quit, including the background process.
     Quit,
     /// A `mesh:` address was opened from outside.
     Invite(String),
-    /// Whether torTalk starts with the computer.
+    /// True if torTalk starts at login.
     Autostart(Option<bool>),
 }
 
-/// Why a question was asked: what its answer is for.
+/// The purpose of a request, returned with its response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Why {
-    /// How the node is.
+    /// The node's status.
     Status,
     /// All contacts.
     Contacts,
     /// One contact.
     Person(PersonId),
-    /// The newest message with each.
+    /// The newest message of each conversation.
     Chats,
     /// The contact requests.
     Requests,
     /// The linked peers.
     Nearby,
-    /// The own invite.
+    /// The user's invite.
     Address,
     /// Settings were read or changed.
     Settings,
-    /// How it stands with Safety.
+    /// The Safety status.
     Safety,
     /// Safety was turned on or off.
     Turned(bool),
     /// The trusted networks or the Tor circuits were changed.
     Ways,
-    /// The window's own notes.
+    /// The notes were loaded.
     Notes,
-    /// They are written.
+    /// The notes were saved.
     Noted,
-    /// A page of a conversation, how many messages were asked for, and to which part of it
-    /// they belong.
+    /// A page of a conversation, with the number of messages requested and the generation of the
+    /// loaded range.
     Page(PersonId, Toward, usize, u32),
     /// A text was sent.
     Sent(PersonId, String),
-    /// Where a message is.
+    /// The delivery details of a message.
     Evidence(String),
     /// The carriers of a message.
     Carriers,
     /// The relays of a contact.
     ContactRelays(PersonId),
-    /// The number to compare.
+    /// A contact's safety number.
     Number(PersonId),
     /// A search.
     Found(String),
-    /// Somebody was added or accepted.
+    /// A contact was added or accepted.
     Added,
-    /// Somebody's request was forgotten.
+    /// A contact request was discarded.
     Ignored(PersonId),
     /// A contact was changed.
     Changed(PersonId),
@@ -120,7 +119,7 @@ pub enum Why {
     Read(PersonId),
 }
 
-/// Why the node did not do something.
+/// An error response from the node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
     /// The machine-readable kind.

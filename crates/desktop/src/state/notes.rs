@@ -1,5 +1,5 @@
-//! What the window notes for itself: the node keeps it, sealed, since drafts are
-//! texts like any other.
+//! The app's per-profile data. The node stores it encrypted, because drafts are as sensitive as
+//! messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,46 +9,46 @@ use tortalk_node::control::protocol::ErrorKind;
 use super::PersonId;
 use crate::notice_text::NoticeText;
 
-/// Under which name the node keeps it.
+/// The key under which the node stores the notes.
 pub(super) const KEY: &str = "window";
 
-/// Notes of the window.
+/// The app's per-profile data.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Notes {
-    /// Begun and not sent, by identity.
+    /// Unsent drafts, by identity.
     pub drafts: BTreeMap<String, String>,
-    /// Who makes no sound, by identity.
+    /// Identities of muted contacts.
     pub muted: BTreeSet<String>,
-    /// What the node did not take.
+    /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
-    /// How often people and actions were chosen by typing.
+    /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.
     pub recent_emoji: Vec<String>,
     /// The skin tone for emoji: 0 for none, then 1 (light) to 5 (dark).
     pub skin_tone: usize,
-    /// Not written yet.
+    /// True if there are unsaved changes.
     #[serde(skip)]
     pub changed: bool,
 }
 
-/// From so many uses on all counts are halved: what was used long ago fades.
+/// When a count reaches this, all counts are halved so that old usage decays.
 const USES_MAX: u32 = 64;
 
 /// One row of the emoji picker.
 const RECENT_EMOJI_MAX: usize = 9;
 
-/// A text that the node did not take.
+/// A message that the node rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unsent {
-    /// To whom.
+    /// The recipient's identity.
     pub to: String,
     /// The text.
     pub text: String,
-    /// When it was tried.
+    /// The time of the attempt.
     pub at: u64,
-    /// What is wrong and what to do.
+    /// The cause and the remedy.
     pub why: String,
     /// The kind of the error. Notes saved by an earlier release have none.
     #[serde(default)]
@@ -63,17 +63,17 @@ impl Unsent {
 }
 
 impl Notes {
-    /// What was begun to somebody.
+    /// Returns the draft for a contact.
     pub fn draft(&self, id: &PersonId) -> &str {
         self.drafts.get(id.as_str()).map_or("", String::as_str)
     }
 
-    /// Whether somebody makes no sound.
+    /// True if the contact is muted.
     pub fn is_muted(&self, id: &PersonId) -> bool {
         self.muted.contains(id.as_str())
     }
 
-    /// Somebody or something was chosen by typing.
+    /// Counts one use of a contact or command chosen by typing.
     pub(super) fn count_use(&mut self, key: String) {
         let uses = self.used.entry(key).or_default();
         *uses += 1;
@@ -92,17 +92,17 @@ impl Notes {
         self.changed = true;
     }
 
-    /// What the node did not take for somebody.
+    /// Returns the rejected messages for a contact.
     pub fn unsent_to<'a>(&'a self, id: &'a PersonId) -> impl Iterator<Item = &'a Unsent> {
         self.unsent.iter().filter(move |unsent| unsent.to == id.as_str())
     }
 
-    /// From the node; what cannot be read is nothing.
+    /// Parses the stored notes. Invalid input yields the defaults.
     pub fn parse(text: &str) -> Self {
         serde_json::from_str(text).unwrap_or_default()
     }
 
-    /// For the node.
+    /// Serialises the notes for the node to store.
     pub fn to_text(&self) -> String {
         serde_json::to_string(self).expect("plain maps with string keys")
     }

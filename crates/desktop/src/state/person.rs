@@ -1,20 +1,20 @@
-//! People, as the window knows them.
+//! Contacts and nearby peers, as the UI sees them.
 
 use std::sync::Arc;
 
 use tortalk_node::control::protocol::{ContactLine, MessageLine, NearbyLine};
 
-/// Who somebody is: the digits of their identity.
+/// A user's identity, as a string of digits.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PersonId(Arc<str>);
 
 impl PersonId {
-    /// From the digits of an identity.
+    /// Wraps the digits of an identity.
     pub fn new(identity: &str) -> Self {
         Self(identity.into())
     }
 
-    /// The digits.
+    /// Returns the digits.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -29,35 +29,35 @@ impl Default for PersonId {
 /// A contact.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Person {
-    /// Who.
+    /// The contact's identity.
     pub id: PersonId,
-    /// What the user calls them.
+    /// The local display name.
     pub name: String,
-    /// Nothing of theirs comes in.
+    /// True if everything from this contact is rejected.
     pub blocked: bool,
-    /// The numbers were compared.
+    /// True if the safety numbers were compared.
     pub verified: bool,
-    /// They have another key since their device was lost or stolen, and nobody has compared
-    /// the numbers since.
+    /// True if the contact replaced their key after a loss or theft, and the safety numbers have
+    /// not been compared since.
     pub moved: bool,
-    /// They have accepted us too.
+    /// True if the contact has accepted us too.
     pub has_card: bool,
-    /// Relays that they can be reached through.
+    /// Number of relays through which the contact is reachable.
     pub relays: usize,
-    /// Linked right now.
+    /// True if currently linked.
     pub here: bool,
-    /// Messages of theirs that were not seen.
+    /// Number of unread messages.
     pub unread: u64,
-    /// Messages of theirs that have not come, though later ones have.
+    /// Number of messages still missing although later ones have arrived.
     pub missing: u64,
-    /// When they were added.
+    /// The time at which the contact was added.
     pub added_at: u64,
     /// The newest message of the conversation.
     pub last: Option<Box<MessageLine>>,
 }
 
 impl Person {
-    /// As the node says it; `last` is not in there.
+    /// Converts the node's contact line, which does not include `last`.
     pub fn from_line(line: &ContactLine, last: Option<Box<MessageLine>>) -> Self {
         Self {
             id: PersonId::new(&line.identity),
@@ -75,35 +75,35 @@ impl Person {
         }
     }
 
-    /// Whether nothing of theirs comes in.
+    /// True if the contact is blocked.
     pub const fn is_blocked(&self) -> bool {
         self.blocked
     }
 
-    /// Whether they are linked and have accepted us, so that a message reaches them at once.
+    /// True if the contact is linked and has accepted us, so that a message arrives immediately.
     pub const fn is_online(&self) -> bool {
         self.here && self.has_card
     }
 
-    /// What their place in the list goes by.
+    /// Returns the sort key for the chat list.
     pub(super) fn order(&self) -> u64 {
         self.last.as_ref().map_or(self.added_at, |last| last.stored_at)
     }
 }
 
-/// Somebody who is linked and no contact.
+/// A linked peer that is not a contact.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Near {
-    /// Who.
+    /// The contact's identity.
     pub id: PersonId,
-    /// What they call themselves; empty until it is known.
+    /// The peer's self-chosen name; empty until it is known.
     pub name: String,
-    /// They have accepted us already.
+    /// True if the peer has already accepted us.
     pub wants_contact: bool,
 }
 
 impl Near {
-    /// As the node says it.
+    /// Converts the node's nearby line.
     pub fn from_line(line: &NearbyLine) -> Self {
         Self {
             id: PersonId::new(&line.identity),

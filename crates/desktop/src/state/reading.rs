@@ -1,4 +1,4 @@
-//! Reading conversations: which pages are asked for, where they go, and what was seen.
+//! Conversation paging: requesting pages, merging them and marking messages as read.
 
 use tortalk_node::control::protocol::{MessageLine, Request};
 
@@ -6,7 +6,7 @@ use super::thread::{PAGE, Toward};
 use super::{End, Order, Page, PersonId, State, Thread, Why};
 
 impl State {
-    /// Asks for the next page of a conversation, unless it is on its way or there is none.
+    /// Requests the next page of a conversation, unless one is in flight or none is left.
     pub(super) fn more(&mut self, who: &PersonId, toward: Toward) -> Vec<Order> {
         let unread = self.people.get(who).map_or(0, |person| person.unread);
         let thread = self.threads.entry(who.clone()).or_default();
@@ -19,7 +19,7 @@ impl State {
             Toward::Newer => {
                 below = thread.last_row();
                 if below.is_none() {
-                    // All that is unread, and something before it.
+                    // Load all unread messages, plus some context before them.
                     limit += usize::try_from(unread).unwrap_or(PAGE).min(4 * PAGE);
                 }
             }
@@ -30,19 +30,19 @@ impl State {
         vec![Order::Ask(request, Why::Page(who.clone(), toward, limit, thread.part))]
     }
 
-    /// Reads what has come since a conversation was read.
+    /// Requests the messages stored since the conversation was loaded.
     pub(super) fn follow(&mut self, who: &PersonId) -> Vec<Order> {
         let known = self.threads.get(who).is_some_and(|thread| thread.known_to.is_some());
         self.more(who, if known { Toward::Since } else { Toward::Newer })
     }
 
-    /// Begins anew at the newest message.
+    /// Reloads the conversation from the newest message.
     pub(super) fn latest(&mut self, who: &PersonId) -> Vec<Order> {
         self.threads.entry(who.clone()).or_default().turn_to(Thread::default());
         self.more(who, Toward::Newer)
     }
 
-    /// Takes in a page that was asked for.
+    /// Merges a received page.
     pub(super) fn read(
         &mut self,
         who: &PersonId,
@@ -55,7 +55,7 @@ impl State {
         let is_unread = |message: &MessageLine| message.read == Some(false);
         let has_unread = page.iter().any(is_unread);
         let again = thread.take(page, toward, asked);
-        // What came late stands above what was seen: the line goes there.
+        // A late message may sort above messages already read, so move the unread divider there.
         let moves = match toward {
             Toward::Newer => first,
             Toward::Older => has_unread,
@@ -66,7 +66,7 @@ impl State {
         }
         let unread = thread.messages.iter().filter(|message| is_unread(message)).count() as u64;
         let person = self.people.get_mut(who);
-        // One that came late may be unread further up than was read.
+        // A late unread message may be above the loaded range.
         let is_above = !again
             && person.as_ref().is_some_and(|person| person.unread > unread)
             && (thread.older, thread.newer) == (End::Open, End::Reached)
@@ -88,8 +88,8 @@ impl State {
         orders
     }
 
-    /// Marks what was seen. What is unread further up came late: it stays so until it is in
-    /// view itself.
+    /// Marks the message at `row` and the unread run above it as read. Unread messages further up
+    /// arrived late, and stay unread until they are in view.
     pub(super) fn seen(&mut self, who: &PersonId, row: u64) -> Vec<Order> {
         let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
         let mut orders = Vec::new();
@@ -106,7 +106,7 @@ impl State {
         orders
     }
 
-    /// Reads the conversation around a hit of the search, unless it is there already.
+    /// Loads the conversation around a search result, unless that part is already loaded.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Order> {
         self.search.jump = Some(row);
         let known = self.threads.get(&who);

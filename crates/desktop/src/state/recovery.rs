@@ -1,11 +1,11 @@
-//! What somebody has on paper for the day on which their device is lost or stolen.
+//! The recovery sheet for a lost or stolen device.
 
 use super::{About, Dialog, Machine, Order, Secret, State};
 
-/// What is known of it.
+/// State of the recovery UI.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Recovery {
-    /// Something is being done with it.
+    /// True while an operation is in progress.
     pub busy: bool,
     /// The new sheet, until the user confirms or cancels it.
     pub sheet: Option<Sheet>,
@@ -31,27 +31,27 @@ pub enum Outcome {
 pub struct Sheet {
     /// The recovery code.
     pub code: Secret,
-    /// Whose it is: `mesh:…`
+    /// The `mesh:…` address of the sheet's owner.
     pub address: String,
 }
 
-/// What can be done about it; the profile's node is closed meanwhile.
+/// A recovery operation. The profile's node is closed while it runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Recover {
-    /// Make a recovery code.
+    /// Generate a recovery code.
     Make,
-    /// Somebody else has the key: go on with another one.
+    /// Replace a stolen key.
     Stolen {
-        /// The code of this profile.
+        /// This profile's recovery code.
         code: Secret,
-        /// What contacts with an older torTalk read.
+        /// The message shown to contacts who run an older torTalk.
         greeting: String,
     },
-    /// Another device is lost: let its contacts recognise this profile.
+    /// Succeed a lost device, so that its contacts recognise this profile.
     Lost {
-        /// The address on its sheet.
+        /// The address on the lost device's sheet.
         address: String,
-        /// The code on its sheet.
+        /// The code on the lost device's sheet.
         code: Secret,
     },
 }

@@ -53,7 +53,7 @@ fn bob() -> PersonId {
     PersonId::new(BOB)
 }
 
-/// A window that is open, with Bob and Carol as contacts.
+/// Returns an open profile with Bob and Carol as contacts.
 fn open() -> State {
     let mut state = State::default();
     state.hear(News::Opened { shared: false });
@@ -70,7 +70,7 @@ fn received(text: &str) -> News {
     event(NodeEvent::Received { message: Box::new(message(BOB, 0, "in", text)) })
 }
 
-/// The pages that are asked for.
+/// Returns the requested pages.
 fn pages(orders: &[Order]) -> Vec<String> {
     let page = |order: &Order| match order {
         Order::Ask(Request::History { before, below, after, search: None, .. }, _) => {
@@ -83,12 +83,12 @@ fn pages(orders: &[Order]) -> Vec<String> {
     orders.iter().filter_map(page).collect()
 }
 
-/// A message that stands under another one, as the node says what came since.
+/// Positions a message below another one, as in the node's catch-up response.
 fn under(row: u64, message: MessageLine) -> MessageLine {
     MessageLine { under: Some(row), ..message }
 }
 
-/// The rows of the conversation, from the top.
+/// Returns the rows of the conversation, from the top.
 fn rows(state: &State) -> Vec<u64> {
     state.threads[&bob()].messages.iter().map(|message| message.row).collect()
 }
@@ -210,7 +210,7 @@ fn after_missed_events_everything_is_asked_anew() {
     assert!(asks(&Request::Contacts) && asks(&Request::Requests) && asks(&Request::Chats));
 }
 
-/// Goes to a hit of a search, of which more is known than of the conversation.
+/// Jumps to a search result that is outside the loaded range.
 fn jump(state: &mut State) -> Vec<Order> {
     state.search.hits = Some(vec![message(BOB, 500, "in", "hit")]);
     state.act(Action::Jump(bob(), 500))
@@ -265,7 +265,7 @@ fn what_came_late_is_unread_where_it_stands() {
     answer_page(&mut state, Toward::Since, vec![under(0, message(BOB, 6, "in", "first"))]);
     assert_eq!(rows(&state), [6, 1, 2, 5, 3, 4]);
     assert_eq!(state.threads[&bob()].first_unread, Some(6), "above it stands the line");
-    // Who reads on at the end has not seen them.
+    // A user reading at the end has not seen them.
     state.hear(received("new"));
     answer_page(&mut state, Toward::Since, vec![under(4, message(BOB, 7, "in", "new"))]);
     assert_eq!(state.act(Action::Seen(bob(), 7)).len(), 1);
@@ -470,7 +470,7 @@ fn another_name_than_was_wanted_is_said_until_the_conversation_is_left() {
     let taken =
         NodeEvent::NameTaken { identity: BOB.into(), name: "Bob (2)".into(), wanted: "Bob".into() };
     state.hear(event(taken));
-    // It may have come while somebody looked elsewhere.
+    // It may have arrived while another page was open.
     state.act(Action::Go(Page::Settings));
     state.act(Action::Go(Page::Chat(bob())));
     assert_eq!(state.remarks.get(&bob()), Some(&Remark::OtherName("Bob".into())));
@@ -494,7 +494,7 @@ fn who_asks_again_or_writes_too_much_is_named_above_their_conversation() {
     state.hear(event(NodeEvent::TooMuch { identity, name }));
     assert_eq!(state.remarks.get(&bob()), Some(&Remark::TooMuch));
     state.act(Action::Understood);
-    // What there is to know of others waits for whoever looks at them.
+    // Notices about other contacts wait until their conversation is opened.
     assert_eq!(state.remarks, [(PersonId::new(&other), Remark::GivenUp)].into());
 }
 

@@ -1,90 +1,90 @@
-//! A conversation, as much of it as was read from the node.
+//! The part of a conversation that is loaded from the node.
 
 use std::collections::VecDeque;
 
 use tortalk_node::TEXT_BYTES_MAX;
 use tortalk_node::control::protocol::{HISTORY_BYTES_MAX, MessageLine};
 
-/// Messages that are asked for at a time.
+/// Messages per page.
 pub(super) const PAGE: usize = 100;
-/// Messages that are kept; what lies farther from what is read goes.
+/// Maximum number of loaded messages. Those farthest from the reading position are evicted.
 const KEPT_MAX: usize = 1_000;
 
-/// An end of what was read.
+/// Load state of one end of the loaded range.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum End {
-    /// There may be more.
+    /// More messages may exist.
     #[default]
     Open,
-    /// More was asked for.
+    /// A page request is in flight.
     Asked,
-    /// Here the conversation begins, or is up to date.
+    /// The start of the conversation, or its newest message, is loaded.
     Reached,
 }
 
-/// Which way from what was read.
+/// The direction in which to extend the loaded range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Toward {
-    /// Above it.
+    /// Upwards.
     Older,
-    /// Below it.
+    /// Downwards.
     Newer,
-    /// What was stored since, wherever it stands.
+    /// Messages stored since the last load, wherever they sort.
     Since,
 }
 
-/// A part of a conversation without a hole in it.
+/// A contiguous range of a conversation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Thread {
-    /// From the top, as it reads.
+    /// The messages in display order.
     pub messages: VecDeque<MessageLine>,
-    /// Towards the beginning.
+    /// Load state of the older end.
     pub older: End,
-    /// Towards now.
+    /// Load state of the newer end.
     pub newer: End,
-    /// Which part of the conversation this is: pages of another one do not belong here.
+    /// Generation of this range. Pages requested for another generation are discarded.
     pub part: u32,
-    /// How many parts have been begun with.
+    /// The highest generation issued so far.
     pub(super) parts: u32,
-    /// The part before, until a page of this one is here.
+    /// The previous range, kept until the first page of this one arrives.
     pub(super) before: Option<Box<Self>>,
-    /// The row of the first message that was unread when the conversation was opened:
-    /// above it stands a line.
+    /// Row of the first message that was unread when the conversation was opened. The unread
+    /// divider is shown above it.
     pub first_unread: Option<u64>,
-    /// What was stored after this row was not read yet; `None` until a page is here.
+    /// Messages stored after this row are not loaded yet. `None` until a page arrives.
     pub(super) known_to: Option<u64>,
-    /// What was stored since: `Asked` while an answer is on its way.
+    /// State of the catch-up request: `Asked` while it is in flight.
     pub(super) since: End,
-    /// Something came at the end while newer messages were asked for.
+    /// True if a message arrived at the end while a request for newer messages was in flight.
     again: bool,
-    /// Something came while it was asked what was stored since.
+    /// True if a message arrived while the catch-up request was in flight.
     since_again: bool,
-    /// The last answer had an unread message that stands further up.
+    /// True if the last response had an unread message that sorts further up.
     pub(super) came_late: bool,
 }
 
 impl Thread {
-    /// Around a message, of a conversation in which `last` was stored last.
+    /// Starts a range at `message`. `last` is the conversation's most recently stored row.
     pub(super) fn around(message: MessageLine, last: u64) -> Self {
         Self { messages: [message].into(), known_to: Some(last), ..Self::default() }
     }
 
-    /// The row of the newest message that was read.
+    /// Returns the row of the newest loaded message.
     pub fn last_row(&self) -> Option<u64> {
         self.messages.back().map(|message| message.row)
     }
 
-    /// The row of the oldest message that was read.
+    /// Returns the row of the oldest loaded message.
     pub fn first_row(&self) -> Option<u64> {
         self.messages.front().map(|message| message.row)
     }
 
-    /// Whether another page pushes nothing out.
+    /// True if another page fits without evicting messages.
     pub(super) fn has_room(&self) -> bool {
         self.messages.len() + PAGE <= KEPT_MAX
     }
 
-    /// Notes that a page is asked for; not if it is on its way or there is none.
+    /// Marks a page request as in flight. Returns false if one already is, or if no page is left.
     pub(super) fn ask(&mut self, toward: Toward) -> bool {
         let end = match toward {
             Toward::Older => &mut self.older,
@@ -105,7 +105,7 @@ impl Thread {
         }
     }
 
-    /// A page that was asked for does not come.
+    /// Clears the in-flight state after a failed page request.
     pub(super) fn was_refused(&mut self, toward: Toward) {
         match toward {
             Toward::Older => self.older = End::Open,
@@ -114,16 +114,17 @@ impl Thread {
         }
     }
 
-    /// Takes a page in, newest first as the node gives it; whether to ask again.
+    /// Merges a page, which the node orders newest first. Returns true if another request is
+    /// needed.
     pub(super) fn take(&mut self, page: Vec<MessageLine>, toward: Toward, asked: usize) -> bool {
-        // The node ends a page early where its texts are long.
+        // The node cuts a page short if its texts are long.
         let bytes: usize =
             page.iter().filter_map(|message| message.text.as_ref()).map(String::len).sum();
         let whole = page.len() < asked && bytes + TEXT_BYTES_MAX <= HISTORY_BYTES_MAX;
         let end = if whole { End::Reached } else { End::Open };
         let latest = page.iter().map(|message| message.row).max().unwrap_or(0);
         match toward {
-            // The newest page: what is missing is older.
+            // The newest page: anything missing is older.
             Toward::Newer if self.messages.is_empty() => {
                 self.messages = page.into_iter().rev().collect();
                 (self.older, self.newer) = (end, End::Reached);
@@ -167,13 +168,13 @@ impl Thread {
         }
     }
 
-    /// Puts a message where it stands, if that is within what was read.
+    /// Inserts a message at its position, if that is within the loaded range.
     fn put(&mut self, message: MessageLine) {
         if self.has(message.row) {
             return;
         }
         let place = match message.under {
-            // A node of an earlier version knows one order only.
+            // Older nodes only know storage order.
             None => Some(self.messages.len()),
             Some(0) => Some(0).filter(|_| self.older == End::Reached),
             Some(row) => self.messages.iter().rposition(|m| m.row == row).map(|above| above + 1),
@@ -182,7 +183,7 @@ impl Thread {
         if place < self.messages.len() {
             self.came_late |= message.read == Some(false);
         } else if self.newer != End::Reached {
-            // It comes with the page that is next.
+            // The next page will include it.
             self.again |= self.newer == End::Asked;
             return;
         }
@@ -201,13 +202,13 @@ impl Thread {
         self.messages.iter().any(|message| message.row == row)
     }
 
-    /// Puts the line above the first message that was not seen.
+    /// Moves the unread divider above the first unread message.
     pub(super) fn note_unread(&mut self) {
         let unread = self.messages.iter().find(|message| message.read == Some(false));
         self.first_unread = unread.map(|message| message.row);
     }
 
-    /// A message by its id.
+    /// Finds a message by id.
     pub fn find_mut(&mut self, id: &str) -> Option<&mut MessageLine> {
         self.messages.iter_mut().rev().find(|message| message.message_id == id)
     }

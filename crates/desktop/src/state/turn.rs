@@ -1,10 +1,10 @@
-//! Going to another part of a conversation: to a hit of a search, or to the newest message.
+//! Jumping to another part of a conversation: a search result or the newest message.
 
 use super::{End, Thread};
 
 impl Thread {
-    /// Begins with another part. What was read before stays in view until a page of this one
-    /// is here.
+    /// Switches to another range. The old one stays in view until the first page of the new one
+    /// arrives.
     pub(super) fn turn_to(&mut self, part: Self) {
         let mut left = std::mem::replace(self, part);
         self.parts = left.parts + 1;
@@ -13,18 +13,18 @@ impl Thread {
         self.before = before.or_else(|| (!left.messages.is_empty()).then(|| Box::new(left)));
     }
 
-    /// The part that was begun with is here.
+    /// Drops the old range once the new one has arrived.
     pub(super) fn arrive(&mut self) {
         self.before = None;
     }
 
-    /// The part that was begun with cannot be read: the one before is read on.
+    /// Restores the old range after the new one failed to load.
     pub(super) fn turn_back(&mut self) {
         let Some(before) = self.before.take() else { return };
         let parts = self.parts;
         *self = *before;
         self.parts = parts;
-        // What was still on its way to it was not taken.
+        // Responses that were in flight for it have been discarded.
         for end in [&mut self.older, &mut self.newer, &mut self.since] {
             if *end == End::Asked {
                 *end = End::Open;
@@ -32,7 +32,7 @@ impl Thread {
         }
     }
 
-    /// What is in view, and whether another part is on its way to take its place.
+    /// Returns the range in view, and true if another one is loading to replace it.
     pub fn in_view(&self) -> (&Self, bool) {
         self.before.as_deref().map_or((self, false), |before| (before, true))
     }

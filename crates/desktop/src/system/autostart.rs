@@ -1,4 +1,4 @@
-//! Starting with the desktop: a file in the folder that it reads at login.
+//! Starting at login, through a file in the desktop's autostart directory.
 //!
 //! Each profile has its own entry, recognised by the `--profile` argument in its command.
 
@@ -9,10 +9,10 @@ use std::path::{Path, PathBuf};
 
 use super::{APP_ID, APP_NAME, NotHere};
 
-/// What the program is started with at login, so that no window opens.
+/// The flag passed at login so that no window opens.
 pub const HIDDEN: &str = "--hidden";
 
-/// The file that makes the desktop start this program.
+/// The autostart entry for this executable.
 #[derive(Debug, Clone)]
 pub struct Autostart {
     folder: PathBuf,
@@ -22,17 +22,17 @@ pub struct Autostart {
 }
 
 impl Autostart {
-    /// For this program, started with [`HIDDEN`] and `arguments`.
+    /// Prepares an entry that starts this executable with [`HIDDEN`] and `arguments`.
     ///
     /// # Errors
     ///
-    /// The system has no such folder, or the program does not know where it lies.
+    /// If the system has no autostart directory, or the executable's path is unknown.
     pub fn here(arguments: &[OsString]) -> Result<Self, NotHere> {
         if cfg!(not(target_os = "linux")) {
             return Err(NotHere);
         }
         let folder = config_folder().ok_or(NotHere)?.join("autostart");
-        // A program in one file runs from a place that is gone after its end.
+        // An AppImage runs from a mount point that disappears when it exits.
         let program = match std::env::var_os("APPIMAGE") {
             Some(file) => PathBuf::from(file),
             None => std::env::current_exe().map_err(|_| NotHere)?,
@@ -44,7 +44,7 @@ impl Autostart {
         let command = [program.as_os_str(), OsStr::new(HIDDEN)].into_iter();
         let command: Option<Vec<String>> =
             command.chain(arguments.iter().map(OsString::as_os_str)).map(quote).collect();
-        // Such files are text: a path that is none cannot stand there.
+        // Desktop files are text, so they cannot hold a path that is not.
         let command = command.ok_or(NotHere)?.join(" ");
         let arguments = profile_arguments(&command).to_owned();
         let entry = format!(
@@ -54,40 +54,40 @@ impl Autostart {
         Ok(Self { folder: folder.to_owned(), arguments, entry })
     }
 
-    /// Whether the program starts with the desktop.
+    /// True if autostart is enabled.
     pub fn is_on(&self) -> bool {
         self.own_entries().iter().any(|(_, entry)| is_enabled(entry))
     }
 
-    /// Makes the program start with the desktop.
+    /// Enables autostart.
     ///
     /// # Errors
     ///
-    /// What the system says when the file cannot be written.
+    /// If the file cannot be written.
     pub fn turn_on(&self) -> io::Result<()> {
         fs::create_dir_all(&self.folder)?;
         let own = self.own_entries().into_iter().next();
         self.write(&own.map_or_else(|| self.unused_file(), |(file, _)| file))
     }
 
-    /// Makes the program stay away until it is called.
+    /// Disables autostart.
     ///
     /// # Errors
     ///
-    /// What the system says when the file cannot be removed.
+    /// If the file cannot be removed.
     pub fn turn_off(&self) -> io::Result<()> {
         self.own_entries().into_iter().try_for_each(|(file, _)| fs::remove_file(file))
     }
 
-    /// At each start: if it is on for a program that has moved since, it is
-    /// turned on for this one.
+    /// Points an enabled entry at this executable if the one it names has moved. Call at each
+    /// start.
     ///
     /// # Errors
     ///
-    /// What the system says when the file cannot be written.
+    /// If the file cannot be written.
     pub fn follow(&self) -> io::Result<()> {
         for (file, entry) in self.own_entries() {
-            // A second copy of the program must not take over the entry of one that still exists.
+            // A second copy of the binary must not take over the entry of one that still exists.
             if is_enabled(&entry) && program(&entry).is_some_and(|program| !program.exists()) {
                 self.write(&file)?;
             }
@@ -95,7 +95,7 @@ impl Autostart {
         Ok(())
     }
 
-    /// The paths and contents of the entries that start this profile.
+    /// Returns the paths and contents of the entries that start this profile.
     fn own_entries(&self) -> Vec<(PathBuf, String)> {
         let files = fs::read_dir(&self.folder).into_iter().flatten().flatten();
         let read = |file: fs::DirEntry| {
@@ -119,7 +119,7 @@ impl Autostart {
     }
 
     fn write(&self, file: &Path) -> io::Result<()> {
-        // Whole or not at all: half a file is one that the desktop cannot read.
+        // Write atomically: the desktop cannot read a partial file.
         let new = file.with_extension("new");
         fs::write(&new, &self.entry)?;
         fs::rename(&new, file)
@@ -135,12 +135,12 @@ fn command(entry: &str) -> Option<&str> {
     entry.lines().find_map(|line| line.strip_prefix("Exec="))
 }
 
-/// The end of a command, from `--profile` on.
+/// Returns the end of a command, from `--profile` on.
 fn profile_arguments(command: &str) -> &str {
     command.find("--profile").map_or("", |start| &command[start..])
 }
 
-/// The program of an entry that this module wrote; the inverse of [`quote`].
+/// Returns the executable of an entry that this module wrote; the inverse of [`quote`].
 fn program(entry: &str) -> Option<PathBuf> {
     let (quoted, _) = command(entry)?.strip_prefix('"')?.split_once(&format!("\" \"{HIDDEN}\""))?;
     let parts = quoted.split(r"\\\\").map(|part| part.replace(r"\\", "").replace("%%", "%"));
@@ -153,13 +153,13 @@ fn config_folder() -> Option<PathBuf> {
     absolute("XDG_CONFIG_HOME").or_else(|| Some(absolute("HOME")?.join(".config")))
 }
 
-/// An argument as the command line of a desktop file has it.
+/// Quotes an argument for the command line in a desktop file.
 fn quote(argument: &OsStr) -> Option<String> {
     let argument = argument.to_str().filter(|text| !text.contains(char::is_control))?;
     let mut quoted = String::from("\"");
     for letter in argument.chars() {
         match letter {
-            // Once for the quotes, and once more for the file's own backslashes.
+            // Escaped once for the quotes, and again for the file format's own backslashes.
             '"' | '`' | '$' => quoted.push_str("\\\\"),
             '\\' => quoted.push_str("\\\\\\"),
             '%' => quoted.push('%'),

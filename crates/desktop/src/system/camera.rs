@@ -1,6 +1,6 @@
-//! Pictures of a camera, for reading QR codes from paper and phones.
+//! Camera capture, for scanning QR codes from paper and phones.
 //!
-//! Linux alone: elsewhere there is no camera.
+//! Linux only: other platforms report no camera.
 
 use std::fmt;
 use std::sync::Arc;
@@ -16,65 +16,65 @@ use super::{Picture, aside};
 mod linux;
 mod pixels;
 
-/// Between two looks whether one was plugged in.
+/// Polling interval for newly connected cameras.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 
-/// A camera that is plugged in.
+/// A connected camera.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Device {
-    /// What its maker calls it.
+    /// The name given by the manufacturer.
     pub name: String,
-    /// Where the system has it.
+    /// The device path.
     pub path: String,
 }
 
-/// What comes from a camera.
+/// An event from a running camera.
 #[derive(Debug)]
 pub enum Event {
-    /// What it sees now, small enough to be drawn at once.
+    /// A preview frame, small enough to draw immediately.
     Frame(Picture),
-    /// The texts of the QR codes that it sees.
+    /// The texts of the QR codes in view.
     Codes(Vec<String>),
-    /// Nothing more comes.
+    /// Capture has ended.
     Ended(Fault),
 }
 
-/// Why a camera gives no pictures.
+/// A camera error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Fault {
-    /// It was unplugged, or there never was one.
+    /// The camera was unplugged or never existed.
     #[error("the camera was disconnected")]
     Gone,
-    /// Another program has it.
+    /// Another process is using it.
     #[error("the camera is in use by another program")]
     Busy,
-    /// The system keeps it from this user.
+    /// The user lacks permission to use it.
     #[error("permission to use the camera was denied")]
     Denied,
-    /// It gives pictures of a kind that is not known here, or none.
+    /// It delivers an unsupported format, or no frames.
     #[error("the camera's video format is not supported")]
     Unknown,
 }
 
-/// Looks for cameras. `then` is called on another thread, and without any where
-/// there is none.
+/// Lists the cameras. `then` is called on another thread, with an empty list if there are none.
 pub fn list(then: impl FnOnce(Vec<Device>) + Send + 'static) {
     aside("cameras", move || then(devices()));
 }
 
-/// Knows whether there is a camera, until it is dropped.
+/// Monitors camera availability until dropped.
 pub struct Watch {
     _until: mpsc::Sender<()>,
 }
 
 impl Watch {
-    /// `then` is called on another thread, at once and whenever that may have changed.
+    /// Starts monitoring. `then` is called on another thread, immediately and whenever availability
+    /// may have changed.
     pub fn start(then: impl Fn(bool) + Send + 'static) -> Self {
         Self::of(plugged, || !devices().is_empty(), then)
     }
 
-    /// Only what is plugged in is looked at all the time: cameras are opened to be known.
+    /// Polls only the cheap `plugged` check, because identifying a camera requires opening it.
     fn of<Plugged: PartialEq>(
         plugged: impl Fn() -> Plugged + Send + 'static,
         is_there: impl Fn() -> bool + Send + 'static,
@@ -98,14 +98,13 @@ impl Watch {
     }
 }
 
-/// A camera at work. It stops when this is dropped, with the frame that it is
-/// taking.
+/// A running camera. Dropping it stops the capture after the current frame.
 pub struct Camera {
     stopped: Arc<AtomicBool>,
 }
 
 impl Camera {
-    /// `on_event` is called on another thread.
+    /// Starts capturing. `on_event` is called on another thread.
     pub fn start(device: Device, on_event: impl Fn(Event) + Send + 'static) -> Self {
         let stopped = Arc::new(AtomicBool::new(false));
         let stop = Arc::clone(&stopped);
@@ -134,23 +133,23 @@ impl Drop for Camera {
     }
 }
 
-/// Whether a camera goes on.
+/// Tells the capture loop to continue or stop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Next {
     Frame,
     Stop,
 }
 
-/// How a camera writes pictures down.
+/// The pixel format of a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Format {
     /// Each frame is a JPEG file.
     Jpeg,
-    /// Two dots in four bytes: brightness, blue, brightness, red.
+    /// Two pixels in four bytes: Y, U, Y, V.
     Yuyv,
 }
 
-/// One picture as it came.
+/// A raw camera frame.
 struct Frame<'a> {
     format: Format,
     size: [usize; 2],
@@ -158,7 +157,7 @@ struct Frame<'a> {
 }
 
 impl fmt::Debug for Frame<'_> {
-    /// Leaves the picture out.
+    /// Omits the image data.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:?} of {:?}", self.format, self.size)
     }
@@ -180,7 +179,7 @@ fn capture(_device: &Device, _take: impl FnMut(&Frame<'_>) -> Next) -> Result<()
     Err(Fault::Gone)
 }
 
-/// Looks at one frame after the other.
+/// Scans successive frames for QR codes.
 #[derive(Default)]
 struct Scanner {
     frames: usize,
@@ -188,7 +187,7 @@ struct Scanner {
 
 impl Scanner {
     fn take(&mut self, frame: &Frame<'_>, on_event: impl Fn(Event)) {
-        // Cameras break off frames now and then.
+        // Cameras occasionally deliver truncated frames.
         let Some(picture) = pixels::picture(frame) else { return };
         let codes = at_a_glance(&Gray::of_rgba(picture.size, &picture.rgba), self.frames);
         self.frames = self.frames.wrapping_add(1);

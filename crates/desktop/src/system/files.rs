@@ -1,38 +1,38 @@
-//! The desktop's own dialogs for files.
+//! Native file dialogs.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// Title, kinds of files, first folder and name, and the window that it belongs to.
+/// Dialog options: title, file filters, initial directory and name, and parent window.
 pub use rfd::FileDialog as Dialog;
 
 use super::{aside, portal, print};
 
-/// What somebody chose.
+/// The result of a file dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Picked {
-    /// This file.
+    /// The user chose this file.
     File(PathBuf),
-    /// None: the dialog was closed.
+    /// The user cancelled the dialog.
     Nothing,
-    /// This desktop has no such dialog. A field for a path does the same.
+    /// This desktop has no file dialog. A text field for a path can replace it.
     NotHere,
 }
 
-/// Asks for a file that is there. `then` is called on another thread.
+/// Asks the user for an existing file. `then` is called on another thread.
 pub fn open(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
     pick(move || dialog.pick_file(), then);
 }
 
-/// Asks where a file shall be. Whether another one may be replaced has been asked
-/// then, too. `then` is called on another thread.
+/// Asks the user where to save a file, including confirmation to overwrite. `then` is called on
+/// another thread.
 pub fn save(dialog: Dialog, then: impl FnOnce(Picked) + Send + 'static) {
     pick(move || dialog.save_file(), then);
 }
 
-/// Opens a folder, a file or a URL in the default program for it. `then` is
-/// called on another thread with whether there is one.
+/// Opens a directory, file or URL in its default application. `then` is called on another thread,
+/// with true if there is one.
 pub fn show(target: OsString, then: impl FnOnce(bool) + Send + 'static) {
     aside("show", move || {
         then(matches!(print::open(target.as_ref(), print::OPENER), print::Printed::Opened(_)));
@@ -50,8 +50,8 @@ fn pick(
     });
 }
 
-/// The dialog says "nothing" for a closed one and for none at all, so it is
-/// looked for before.
+/// True if a file dialog is available. This is checked first, because a missing dialog gives the
+/// same result as a cancelled one.
 fn is_here() -> bool {
     if cfg!(not(target_os = "linux")) {
         return true;
@@ -59,7 +59,7 @@ fn is_here() -> bool {
     if zbus::block_on(portal::has("org.freedesktop.portal.FileChooser")) {
         return true;
     }
-    // What `rfd` takes where there is no portal.
+    // `rfd` falls back to zenity if there is no portal.
     let mut zenity = Command::new("zenity");
     zenity.arg("--version").stdout(Stdio::null()).stderr(Stdio::null());
     zenity.status().is_ok_and(|status| status.success())

@@ -1,26 +1,26 @@
-//! The program's icon in any size.
+//! Renders the application icon at any size.
 
 use super::Picture;
 
-/// What the icon tells besides the program's name.
+/// The icon's badge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mark {
-    /// Nothing.
+    /// No badge.
     Plain,
-    /// Somebody has written: a dot in the upper corner.
+    /// Unread messages: a dot in the upper corner.
     Unread,
 }
 
-/// The two people, and what both of them have.
+/// Colours of the two discs and of their overlap.
 const PEOPLE: [u8; 3] = [0xCB, 0xC5, 0xF0];
 const SHARED: [u8; 3] = [0x5B, 0x4C, 0xC9];
-/// Around the dot, so that it stands out from everything.
+/// Colour of the ring that sets the badge off from any background.
 const RING: [u8; 3] = [0xFF, 0xFF, 0xFF];
 
-/// Places within one dot at which the icon is looked at, along one side.
+/// Supersampling factor along each axis.
 const FINE: usize = 4;
 
-/// The icon as a square of `side` dots.
+/// Renders the icon as a square of `side` pixels.
 pub fn icon(side: usize, mark: Mark) -> Picture {
     let mut rgba = Vec::with_capacity(side * side * 4);
     let step = 1.0 / (side * FINE) as f32;
@@ -43,7 +43,7 @@ pub fn icon(side: usize, mark: Mark) -> Picture {
     Picture { size: [side, side], rgba }
 }
 
-/// The colour at a point of the unit square, if the icon covers it.
+/// Returns the colour at a point of the unit square, if the icon covers it.
 fn colour(x: f32, y: f32, mark: Mark) -> Option<[u8; 3]> {
     let within = |cx: f32, cy: f32, radius: f32| (x - cx).hypot(y - cy) <= radius;
     if mark == Mark::Unread && within(0.77, 0.23, 0.23) {
@@ -60,7 +60,7 @@ fn colour(x: f32, y: f32, mark: Mark) -> Option<[u8; 3]> {
 mod tests {
     use super::*;
 
-    /// The sizes in which desktops look for icons.
+    /// The standard icon sizes of desktops.
     const SIDES: [usize; 8] = [16, 24, 32, 48, 64, 128, 256, 512];
 
     fn png(side: usize) -> Vec<u8> {
@@ -72,7 +72,7 @@ mod tests {
         png.into_inner()
     }
 
-    /// `UPDATE_ICONS=1 cargo test -p tortalk-desktop icon` paints them anew.
+    /// `UPDATE_ICONS=1 cargo test -p tortalk-desktop icon` regenerates the files.
     #[test]
     fn the_files_are_what_is_painted() {
         let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("assets/icons");

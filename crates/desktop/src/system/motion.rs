@@ -1,4 +1,4 @@
-//! Whether the person wants less motion: what they have told their desktop.
+//! Reads the desktop's reduced-motion setting.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ use zbus::{Connection, MatchRule, MessageStream, block_on, message};
 use super::{aside, portal};
 
 const SETTINGS: &str = "org.freedesktop.portal.Settings";
-/// What every desktop is to say, and what GNOME has said for longer.
+/// The standard settings namespace, and GNOME's older one.
 const APPEARANCE: &str = "org.freedesktop.appearance";
 const GNOME: &str = "org.gnome.desktop.interface";
 
-/// Calls `then` on another thread with whether it is to be less, once and after each change;
-/// never where the desktop does not say.
+/// Calls `then` on another thread with true if motion should be reduced, initially and after each
+/// change. It is not called if the desktop does not report the setting.
 pub fn follow(then: impl Fn(bool) + Send + 'static) {
     aside("motion", move || {
         if let Err(error) = block_on(listen(then)) {
@@ -54,11 +54,11 @@ async fn listen(then: impl Fn(bool)) -> zbus::Result<()> {
     Ok(())
 }
 
-/// What the desktop says.
+/// The desktop's motion settings.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 struct Wish {
     reduced: bool,
-    /// GNOME's switch for animations is off.
+    /// True if GNOME's animations switch is off.
     off: bool,
 }
 

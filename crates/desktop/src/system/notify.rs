@@ -1,7 +1,7 @@
-//! Notifications, through the service that the desktop has for them.
+//! Desktop notifications, through the freedesktop.org notification service.
 //!
-//! There is one for each chat: what comes later takes the place of what stands
-//! there. A desktop without such a service is left in peace.
+//! Each chat has one notification, which a later one replaces. Without such a service, nothing is
+//! shown.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::mpsc::{self, Sender};
@@ -16,48 +16,47 @@ use super::{APP_ID, APP_NAME, aside};
 const SERVICE: &str = "org.freedesktop.Notifications";
 const PATH: &str = "/org/freedesktop/Notifications";
 
-/// A service that is busy for longer is not waited for.
+/// Timeout for calls to the service.
 const ANSWER_MAX: Duration = Duration::from_secs(5);
-/// What people read of a message before they open it; services that are given
-/// much more become slow.
+/// Maximum length of the message preview. Services become slow with much longer texts.
 const TEXT_CHARS_MAX: usize = 240;
 /// The sound for a new chat message in the freedesktop.org sound naming specification.
 const SOUND: &str = "message-new-instant";
-/// What services call a click beside the buttons.
+/// The action key for a click on the notification's body.
 const BODY: &str = "default";
-/// Why a notification is gone: nobody looked at it in time. Many desktops keep
-/// such ones in a list, where they can still be clicked.
+/// Close reason for a notification that timed out. Many desktops keep these in a list, where they
+/// can still be clicked.
 const EXPIRED: u32 = 1;
 
-/// What a notification says.
+/// The content of a notification.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Note {
-    /// The first line, mostly a name.
+    /// The first line, usually a name.
     pub title: String,
-    /// What stands below; cut when it is long.
+    /// The body text; truncated if long.
     pub text: String,
-    /// Buttons: what is reported when one is clicked, and its words.
+    /// Buttons, as pairs of action key and label.
     pub actions: Vec<(String, String)>,
 }
 
-/// Somebody clicked on a notification.
+/// A click on a notification.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Click {
-    /// The chat that it was shown for.
+    /// The chat that the notification belongs to.
     pub chat: String,
-    /// The button; `None` beside the buttons.
+    /// The button's action key; `None` for a click on the body.
     pub action: Option<String>,
     /// Lets a window take the focus because of this click.
     pub activation_token: Option<String>,
 }
 
-/// The notifications of this program. They are withdrawn when it is dropped.
+/// Shows this app's notifications, and withdraws them when dropped.
 pub struct Notifier {
     orders: Sender<Order>,
 }
 
 impl Notifier {
-    /// `on_click` is called on another thread.
+    /// Starts the worker. `on_click` is called on another thread.
     pub fn start(on_click: impl Fn(Click) + Send + 'static) -> Self {
         let (orders, received) = mpsc::channel();
         let worker = Worker::new(orders.clone(), on_click);
@@ -65,18 +64,18 @@ impl Notifier {
         Self { orders }
     }
 
-    /// Shows `note` in the place of what is shown for `chat`.
+    /// Shows `note`, replacing the notification for `chat`.
     pub fn show(&self, chat: &str, note: Note) {
         self.order(Order::Show { chat: chat.to_owned(), note });
     }
 
-    /// Takes away what is shown for `chat`, because it has been read.
+    /// Withdraws the notification for `chat` once it has been read.
     pub fn withdraw(&self, chat: &str) {
         self.order(Order::Withdraw { chat: chat.to_owned() });
     }
 
     fn order(&self, order: Order) {
-        // Without its thread there is nobody who could show anything.
+        // If the worker has exited, nothing can be shown anyway.
         let _ended = self.orders.send(order);
     }
 }
@@ -114,11 +113,11 @@ enum Order {
 struct Worker<F> {
     orders: Sender<Order>,
     service: Option<Connection>,
-    /// The service's number of what is shown for each chat.
+    /// The service's id for each chat's notification.
     shown: BTreeMap<String, u32>,
     /// The activation token that the service sends just before it reports a click.
     token: Option<(u32, String)>,
-    /// Whether the log says already that there is no service.
+    /// True if the missing service has already been logged.
     told: bool,
     on_click: F,
 }
@@ -167,7 +166,7 @@ impl<F: Fn(Click)> Worker<F> {
         }
         std::mem::take(&mut self.shown).into_values().for_each(|id| self.close(id));
         if let Some(service) = self.service {
-            // This ends the task that listens, too.
+            // This also ends the signal listener task.
             let _gone = block_on(service.close());
         }
     }
@@ -197,7 +196,7 @@ impl<F: Fn(Click)> Worker<F> {
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
         let title = line(&note.title);
         let text = body(&note.text, able("body-markup"));
-        // How long it stands is left to the desktop.
+        // Let the desktop choose the timeout.
         let stands = -1_i32;
         let whole = (APP_NAME, replaces, APP_ID, title, text, actions, hints, stands);
         call(service, "Notify", &whole).await?.body().deserialize()
@@ -206,7 +205,7 @@ impl<F: Fn(Click)> Worker<F> {
     fn close(&self, id: u32) {
         let Some(service) = &self.service else { return };
         if let Err(error) = block_on(call(service, "CloseNotification", &(id,))) {
-            // Some services answer so when it is gone already.
+            // Some services return an error if it is already closed.
             tracing::debug!(%error, "could not withdraw a notification");
         }
     }
@@ -219,7 +218,7 @@ where
     service.call_method(Some(SERVICE), PATH, Some(SERVICE), method, body).await
 }
 
-/// Connects, and hands on what the service tells from then on.
+/// Connects to the service and forwards its signals from then on.
 async fn connect(orders: Sender<Order>) -> zbus::Result<Connection> {
     let service = connection::Builder::session()?.method_timeout(ANSWER_MAX).build().await?;
     let rule = MatchRule::builder()
@@ -262,12 +261,12 @@ fn understand(signal: &Message) -> Option<Order> {
     }
 }
 
-/// A text as one line, as long as people read it.
+/// Collapses a text to one truncated line.
 fn line(text: &str) -> String {
     cut(&text.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
-/// A text as services show it letter by letter.
+/// Truncates a text and escapes it so that the service shows it literally.
 fn body(text: &str, markup: bool) -> String {
     let text = cut(text);
     if !markup {

@@ -1,7 +1,7 @@
-//! One window for each profile.
+//! Ensures a single app instance per profile.
 //!
-//! The first start holds a lock in the profile's folder and listens on a socket
-//! beside it. A later one hands over what it was started for, and ends.
+//! The first instance holds a lock in the profile directory and listens on a socket next to it. A
+//! later one forwards its request over that socket and exits.
 
 use std::fs::{self, File, OpenOptions, Permissions, TryLockError};
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
@@ -20,52 +20,51 @@ use super::aside;
 const LOCK_FILE: &str = "window.lock";
 const SOCKET_FILE: &str = "window.sock";
 
-/// The longest call; an address has a few hundred bytes.
+/// Maximum size of a request. An invite takes a few hundred bytes.
 const CALL_BYTES_MAX: u64 = 64 * 1024;
-/// The other program is taken to be stuck when it does not answer for this long.
+/// Time after which an unresponsive instance counts as hung.
 const ANSWER_MAX: Duration = Duration::from_secs(5);
-/// Between two looks for a socket that the other program is about to make.
+/// Retry interval while waiting for the other instance to create its socket.
 const LOOK_AGAIN: Duration = Duration::from_millis(20);
 
-/// What the window is called for.
+/// A request to the running instance.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Call {
-    /// To be seen.
+    /// Show the window.
     Show,
-    /// To be seen, with an address that somebody clicked on.
+    /// Show the window and open an invite link that the user clicked.
     Link(String),
 }
 
-/// What a start of the program turned out to be.
+/// The role of this process.
 pub enum Start {
-    /// The first one, as long as the guard is held.
+    /// The primary instance, for as long as the guard is held.
     First(First),
-    /// A later one: the window that is there has taken the call.
+    /// A later instance, whose request the primary one has accepted.
     Handed,
 }
 
-/// Why a program cannot know whether it is the first.
+/// A failure to determine whether this is the primary instance.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum OnceError {
-    /// Another program has the window and says nothing.
+    /// Another instance holds the lock and does not respond.
     #[error("torTalk is already running but not responding: quit it and try again")]
     Silent,
-    /// The system does not let the lock or the socket be made.
+    /// The lock or the socket could not be created.
     #[error("{}: {error}: check the folder's permissions", path.display())]
     Io {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         error: io::Error,
     },
 }
 
-/// Takes the window of the profile in `dir`, or hands `call` to the program that
-/// has it. That waits for an answer, a few seconds at most: it comes before there
-/// is a window.
+/// Becomes the primary instance for the profile in `dir`, or forwards `call` to the existing one.
+/// Forwarding blocks for up to a few seconds, which is acceptable because no window exists yet.
 ///
-/// `token` is this start's activation token, with which the other window may take the focus.
+/// `token` is this process's activation token, which lets the other window take the focus.
 /// `on_call` is called on another thread.
 ///
 /// # Errors
@@ -79,7 +78,7 @@ pub fn start(
 ) -> Result<Start, OnceError> {
     let at = |path: PathBuf| move |error| OnceError::Io { path, error };
     fs::create_dir_all(dir).map_err(at(dir.into()))?;
-    // The folder is closed to others before anything is in it.
+    // Restrict the directory before anything is put in it.
     fs::set_permissions(dir, Permissions::from_mode(0o700)).map_err(at(dir.into()))?;
     let lock_path = dir.join(LOCK_FILE);
     let mut options = OpenOptions::new();
@@ -97,14 +96,14 @@ pub fn start(
         }
         match hand_over(dir, call, token) {
             Ok(()) => return Ok(Start::Handed),
-            // It has only just begun, or is about to end.
+            // The other instance has only just started, or is about to exit.
             Err(_) if began.elapsed() < ANSWER_MAX => thread::sleep(LOOK_AGAIN),
             Err(_) => return Err(OnceError::Silent),
         }
     }
 }
 
-/// The right to be the window of a profile, given back when it is dropped.
+/// Marks this process as the primary instance of a profile until dropped.
 pub struct First {
     socket: SocketPath,
     ended: Arc<AtomicBool>,
@@ -112,8 +111,8 @@ pub struct First {
 }
 
 impl First {
-    /// The caller holds the lock: a socket that is already there was left behind
-    /// by a program that was killed.
+    /// Starts listening. The caller holds the lock, so an existing socket is stale, left by a
+    /// killed process.
     fn listen(
         dir: &Path,
         lock: File,
@@ -137,7 +136,7 @@ impl First {
                     Ok((call, token)) => on_call(call, token),
                     Err(error) => {
                         tracing::debug!(%error, "invalid request from another instance");
-                        // Too many open files, perhaps: that ends by itself.
+                        // Possibly a transient error, such as too many open files.
                         thread::sleep(LOOK_AGAIN);
                     }
                 }
@@ -150,14 +149,14 @@ impl First {
 impl Drop for First {
     fn drop(&mut self) {
         self.ended.store(true, Ordering::Release);
-        // A last caller, so that the thread looks up.
+        // Connect once to unblock the listener thread.
         let _woken = UnixStream::connect(self.socket.path());
-        // A file that stays is replaced by the next start.
+        // The next start replaces a leftover file.
         let _gone = fs::remove_file(self.socket.path());
     }
 }
 
-/// Takes one call, and says so.
+/// Reads one request and acknowledges it.
 fn take(caller: &UnixStream) -> io::Result<(Call, Option<String>)> {
     caller.set_read_timeout(Some(ANSWER_MAX))?;
     let mut line = String::new();
@@ -184,20 +183,20 @@ fn hand_over(dir: &Path, call: &Call, token: Option<&str>) -> io::Result<()> {
     if answer == *TAKEN { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }
 }
 
-/// What the window answers when it has understood.
+/// The acknowledgement of a valid request.
 const TAKEN: &[u8; 6] = b"taken\n";
 
 impl Call {
     fn line(&self) -> String {
         match self {
             Self::Show => "show\n".to_owned(),
-            // An address has one line; of more, the first is it.
+            // An invite is one line, so any further lines are ignored.
             Self::Link(link) => format!("link {}\n", link.lines().next().unwrap_or_default()),
         }
     }
 
     fn parse(line: &str) -> Option<Self> {
-        // Without its end it was cut.
+        // Without its newline the request was truncated.
         match line.strip_suffix('\n')? {
             "show" => Some(Self::Show),
             other => Some(Self::Link(other.strip_prefix("link ")?.to_owned())),

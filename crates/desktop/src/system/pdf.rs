@@ -31,7 +31,7 @@ impl Page {
         self.draw(format_args!("BT /{font:?} {size} Tf {x} {y} Td ({text}) Tj ET\n"));
     }
 
-    /// The PDF file.
+    /// Returns the PDF file.
     pub(super) fn finish(self) -> Vec<u8> {
         let Self(content) = self;
         let fonts = ["Helvetica-Bold", "Courier"]

@@ -1,4 +1,4 @@
-//! Questions to people through the desktop's portal.
+//! User interaction through the XDG desktop portal.
 
 use std::collections::HashMap;
 
@@ -10,18 +10,18 @@ pub(super) const SERVICE: &str = "org.freedesktop.portal.Desktop";
 pub(super) const PATH: &str = "/org/freedesktop/portal/desktop";
 const REQUEST: &str = "org.freedesktop.portal.Request";
 
-/// What a program tells the portal besides the question.
+/// The options dictionary of a portal request.
 pub(super) type Options = HashMap<&'static str, Value<'static>>;
 
-/// What came of a question.
+/// The response to a portal request.
 pub(super) enum Answer {
-    /// Somebody has answered, and with what.
+    /// The user responded, with these results.
     Given(HashMap<String, OwnedValue>),
-    /// Somebody has closed the question.
+    /// The user cancelled the dialog.
     Closed,
 }
 
-/// Whether the portal can ask questions of this kind.
+/// True if the portal implements the interface `kind`.
 pub(super) async fn has(kind: &str) -> bool {
     let version = async {
         let bus = Connection::session().await?;
@@ -31,8 +31,8 @@ pub(super) async fn has(kind: &str) -> bool {
     version.await.is_ok()
 }
 
-/// Asks, and waits for people. `body` makes the question's arguments of the
-/// options that it has to hold.
+/// Makes a portal request and waits for the user. `body` builds the call's arguments from the
+/// options that it must include.
 pub(super) async fn ask<B>(
     bus: &Connection,
     kind: &str,
@@ -42,8 +42,8 @@ pub(super) async fn ask<B>(
 where
     B: serde::Serialize + DynamicType,
 {
-    // The portal answers at a place that follows from who asks and from a word of
-    // ours, so that nobody can answer before we listen.
+    // The response's object path derives from our bus name and a token that we choose, so we can
+    // subscribe before the response can be sent.
     let asker = bus.unique_name().map(|name| name.trim_start_matches(':').replace('.', "_"));
     let word = format!("tortalk_{}", question.to_lowercase());
     let place = format!("{PATH}/request/{}/{word}", asker.unwrap_or_default());
@@ -68,13 +68,13 @@ where
 
 #[cfg(test)]
 pub(super) mod tests {
-    //! A portal for the tests of others.
+    //! A mock portal for other modules' tests.
 
     use zbus::{block_on, connection};
 
     use super::*;
 
-    /// Puts `service` where the portal is.
+    /// Serves `service` under the portal's name and path.
     pub(in crate::system) fn serve(service: impl zbus::object_server::Interface) -> Connection {
         let build = async {
             connection::Builder::session()?.serve_at(PATH, service)?.name(SERVICE)?.build().await
@@ -82,7 +82,7 @@ pub(super) mod tests {
         block_on(build).expect("the bus is ours")
     }
 
-    /// Answers a question after it has been taken, as people do.
+    /// Responds to a request that has been received, as a user would.
     pub(in crate::system) async fn answer(
         bus: &Connection,
         header: &message::Header<'_>,

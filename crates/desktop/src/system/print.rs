@@ -1,7 +1,7 @@
-//! Paper, through the desktop's own print dialog.
+//! Printing through the desktop's print dialog.
 //!
-//! The portal is handed a page and asks for the printer. Where there is none, the
-//! page is opened in the program that shows such files, which can print it.
+//! The portal receives a page and asks the user for a printer. Without a portal, the page is opened
+//! in the default viewer, which can print it.
 
 use std::collections::HashMap;
 use std::fs::{self, File, OpenOptions};
@@ -16,27 +16,26 @@ use zbus::{Connection, block_on};
 use super::{aside, portal};
 
 const PRINT: &str = "org.freedesktop.portal.Print";
-/// Opens a file with the program that people chose for its kind.
+/// The command that opens a file in its default application.
 pub(super) const OPENER: &str = "xdg-open";
 
-/// What came of a page.
+/// The outcome of printing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Printed {
-    /// The printer has it.
+    /// The page was sent to the printer.
     Sent,
-    /// Somebody closed the dialog.
+    /// The user cancelled the dialog.
     Cancelled,
-    /// It is open in another program, and stays in this file.
+    /// The page is open in another application and remains in this file.
     Opened(PathBuf),
-    /// Nothing here prints or shows it: it is in this file.
+    /// Nothing here can print or show the page. It is saved in this file.
     Saved(PathBuf),
 }
 
-/// Prints `pdf`. `file` is where it lies meanwhile, and stays if another program
-/// has to show it; such programs often see no hidden folders.
+/// Prints `pdf`. It is written to `file`, which is kept if a viewer has to show it. Viewers often
+/// cannot access hidden directories.
 ///
-/// `then` is called on another thread, with an error when the file cannot be
-/// written.
+/// `then` is called on another thread, with an error if the file cannot be written.
 pub fn print(
     pdf: Vec<u8>,
     title: String,
@@ -64,7 +63,7 @@ fn print_now(pdf: &[u8], title: &str, file: &Path, opener: &str) -> io::Result<P
 
 async fn ask(title: &str, page: File) -> zbus::Result<portal::Answer> {
     let bus = Connection::session().await?;
-    // No window is named: the dialog stands for itself.
+    // No parent window is given.
     let window = "";
     let nothing = HashMap::<&str, Value<'_>>::new;
     let settings = portal::ask(&bus, PRINT, "PreparePrint", |options| {

@@ -1,4 +1,4 @@
-//! QR codes: reading them from pictures, and making them for screens and paper.
+//! QR codes: scanning them from images, and generating them for screen and print.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -12,44 +12,44 @@ use super::{Picture, aside};
 mod clipboard;
 mod page;
 
-/// Dots of the largest picture that is read. Phones make 200 million at most.
+/// Maximum pixel count of a scanned image. Phone cameras produce at most 200 million.
 const DOTS_MAX: u64 = 210_000_000;
-/// Memory for one picture while it is unpacked.
+/// Memory limit for decoding one image.
 const UNPACKED_BYTES_MAX: u64 = 4 * DOTS_MAX;
 
-/// Light modules around a code that readers rely on.
+/// Width of the quiet zone that scanners rely on, in modules.
 const QUIET: usize = 4;
 
-/// Where a picture comes from.
+/// The source of an image.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Source {
     /// A PNG, JPEG or WebP file, chosen or dropped.
     File(PathBuf),
-    /// A picture that was copied, or a copied file.
+    /// An image or a file on the clipboard.
     Clipboard,
 }
 
-/// Why a picture was not looked at.
+/// An error that prevented scanning an image.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ReadError {
     /// The file cannot be read.
     #[error("the file cannot be read ({0})")]
     Unreadable(io::ErrorKind),
-    /// It is of another kind, or broken.
+    /// The format is unsupported or the file is corrupt.
     #[error("not a PNG, JPEG or WebP image")]
     NotAPicture,
-    /// It has more dots than any phone makes.
+    /// The image has more pixels than any phone produces.
     #[error("the image is too large")]
     TooLarge,
-    /// Nothing was copied, or only text.
+    /// The clipboard is empty or holds only text.
     #[error("there is no image on the clipboard")]
     NothingCopied,
 }
 
-/// Looks for QR codes and reports their texts, none if there is no code.
+/// Scans an image for QR codes and reports their texts, if any.
 ///
-/// `then` is called on another thread, for a large photo after some seconds.
+/// `then` is called on another thread, after some seconds for a large photo.
 pub fn read(source: Source, then: impl FnOnce(Result<Vec<String>, ReadError>) + Send + 'static) {
     aside("read a code", move || {
         then(match source {
@@ -59,7 +59,7 @@ pub fn read(source: Source, then: impl FnOnce(Result<Vec<String>, ReadError>) + 
     });
 }
 
-/// Looks for QR codes in several files, one after the other: a photo needs much memory.
+/// Scans several files for QR codes, sequentially because a photo needs a lot of memory.
 ///
 /// `then` is called on another thread, with each file and its texts.
 pub fn read_all(
@@ -72,7 +72,7 @@ pub fn read_all(
 fn read_file(path: &Path) -> Result<Vec<String>, ReadError> {
     let unreadable = |error: io::Error| ReadError::Unreadable(error.kind());
     let open = || ImageReader::open(path).and_then(ImageReader::with_guessed_format);
-    // The size alone first: it stands at the beginning.
+    // Check the dimensions in the header before decoding.
     let (width, height) = open().map_err(unreadable)?.into_dimensions().map_err(refused)?;
     if u64::from(width) * u64::from(height) > DOTS_MAX {
         return Err(ReadError::TooLarge);
@@ -96,7 +96,7 @@ fn refused(error: ImageError) -> ReadError {
     }
 }
 
-/// A QR code that was made here.
+/// A generated QR code.
 pub struct Code {
     text: String,
     side: usize,
@@ -104,14 +104,13 @@ pub struct Code {
 }
 
 impl Code {
-    /// `None` when the text is too long for a code.
+    /// Encodes `text`. Returns `None` if it is too long for a QR code.
     ///
-    /// An address is written in capitals, which need a third less room and mean
-    /// the same.
+    /// An invite is converted to upper case, which is equivalent and needs a third less space.
     pub fn new(text: &str) -> Option<Self> {
         let is_address = text.get(..5).is_some_and(|start| start.eq_ignore_ascii_case("mesh:"));
         let text = if is_address { text.to_ascii_uppercase() } else { text.to_owned() };
-        // More of it may be dirty or in the shade, if there is room for that.
+        // Use the higher error correction level if it fits, to tolerate dirt and shadows.
         let code = [EcLevel::M, EcLevel::L]
             .into_iter()
             .find_map(|level| QrCode::with_error_correction_level(&text, level).ok())?;
@@ -120,12 +119,12 @@ impl Code {
         Some(Self { text, side, dark })
     }
 
-    /// Modules on one side, with the light ones around.
+    /// Returns the side length in modules, including the quiet zone.
     pub fn modules(&self) -> usize {
         self.side + 2 * QUIET
     }
 
-    /// Black on white, `scale` dots for each module.
+    /// Renders the code in black on white, with `scale` pixels per module.
     pub fn picture(&self, scale: usize) -> Picture {
         let side = self.modules() * scale;
         let mut rgba = vec![u8::MAX; side * side * 4];
@@ -137,19 +136,19 @@ impl Code {
         Picture { size: [side, side], rgba }
     }
 
-    /// Whether a module is dark, counted with the light ones around.
+    /// True if a module is dark. The coordinates include the quiet zone.
     fn is_dark(&self, x: usize, y: usize) -> bool {
         let inside = |at: usize| at.checked_sub(QUIET).filter(|&at| at < self.side);
         inside(x).zip(inside(y)).is_some_and(|(x, y)| self.dark[y * self.side + x])
     }
 
-    /// A page of paper with the code and its text, as a PDF file.
+    /// Returns a printable PDF page with the code and its text.
     pub fn page(&self) -> Vec<u8> {
         page::pdf(self)
     }
 }
 
-/// Writes a picture as a PNG file. `then` is called on another thread.
+/// Saves an image as a PNG file. `then` is called on another thread.
 pub fn save(picture: Picture, path: PathBuf, then: impl FnOnce(io::Result<()>) + Send + 'static) {
     aside("save a code", move || then(save_now(picture, &path)));
 }
@@ -161,7 +160,7 @@ fn save_now(picture: Picture, path: &Path) -> io::Result<()> {
     };
     let picture = image::RgbaImage::from_raw(width, height, picture.rgba);
     let picture = picture.ok_or(io::ErrorKind::InvalidInput)?;
-    // Code and page are black and white, and the file is much smaller so.
+    // The code is black and white, and a greyscale file is much smaller.
     let gray = image::DynamicImage::from(picture).into_luma8();
     gray.save_with_format(path, image::ImageFormat::Png).map_err(|error| match error {
         ImageError::IoError(error) => error,
@@ -169,8 +168,7 @@ fn save_now(picture: Picture, path: &Path) -> io::Result<()> {
     })
 }
 
-/// Copies a picture, so that it can be pasted elsewhere. `then` is called on
-/// another thread with whether this desktop has taken it.
+/// Copies an image to the clipboard. `then` is called on another thread with the result.
 pub fn copy(picture: Picture, then: impl FnOnce(Result<(), super::NotHere>) + Send + 'static) {
     aside("copy a code", move || then(clipboard::copy(picture)));
 }

@@ -20,13 +20,13 @@ const ADVICE: [&str; 3] = [
 /// Numbered file names that are tried before giving up.
 const NAMES_MAX: usize = 100;
 
-/// The sheet as plain text.
+/// Returns the sheet as plain text.
 pub fn text(code: &str, address: &str) -> Zeroizing<String> {
     let advice = ADVICE.join("\n");
     Zeroizing::new(format!("{TITLE}\n\nRecovery code:\n{code}\n\nInvite:\n{address}\n\n{advice}\n"))
 }
 
-/// The sheet as a PDF file.
+/// Returns the sheet as a PDF file.
 pub fn pdf(code: &str, address: &str) -> Vec<u8> {
     let mut page = Page::default();
     page.text(Font::Bold, 24, 56, HEIGHT - 90, TITLE);
@@ -61,10 +61,12 @@ pub fn save_new(text: &str, folder: &Path, stem: &str) -> io::Result<PathBuf> {
     Err(io::ErrorKind::AlreadyExists.into())
 }
 
-/// A private folder for the page while it is printed, in memory where the session has such a place.
+/// Creates a private directory for the page while it is printed, in memory if the session has a
+/// runtime directory.
 ///
 /// # Errors
-/// When the folder cannot be created.
+///
+/// If the directory cannot be created.
 pub fn print_folder() -> io::Result<TempDir> {
     let parent = std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from).filter(|dir| dir.is_dir());
     let mut builder = tempfile::Builder::new();

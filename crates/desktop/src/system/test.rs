@@ -1,14 +1,14 @@
-//! What tests need around them: a session bus and a screen that nobody else uses,
-//! and programs that not every machine has.
+//! Test support: a private session bus, a private display, and handling of tools that may not be
+//! installed.
 
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Write as _};
 use std::process::{Child, Command, Stdio};
 
-/// Set in the process that has what the test needs.
+/// Environment variable set in the child process that has the test's environment.
 const INSIDE: &str = "TORTALK_TEST_INSIDE";
 
-/// What came of starting `program`; `None` where it is missing, and the test cannot go on.
-/// With `CI=true` every test has to run, so that is a fault there.
+/// Unwraps the result of starting `program`. Returns `None` if it is not installed, so the test
+/// must be skipped. With `CI=true` every test must run, so that is a failure instead.
 #[track_caller]
 pub(crate) fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
     match outcome {
@@ -16,7 +16,7 @@ pub(crate) fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
             let is_ci = std::env::var("CI").as_deref() == Ok("true");
             assert!(!is_ci, "{program} is missing: install it");
             let test = std::thread::current().name().unwrap_or("a test").to_owned();
-            // The harness would keep what the print macros write.
+            // The test harness would capture the output of the print macros.
             writeln!(io::stderr(), "skipped {test}: {program} is missing").expect("stderr is open");
             None
         }
@@ -24,8 +24,8 @@ pub(crate) fn started<T>(program: &str, outcome: io::Result<T>) -> Option<T> {
     }
 }
 
-/// Whether this process has a session bus of its own. If not, the test `name`
-/// runs in one that has, and there is nothing left to do here.
+/// True if this process has a private session bus. Otherwise reruns the test `name` in a process
+/// that has one, and the caller should return.
 ///
 /// `name` is `concat!(module_path!(), "::the_test")`.
 pub(crate) fn has_bus(name: &str) -> bool {
@@ -37,7 +37,7 @@ pub(crate) fn has_bus(name: &str) -> bool {
     false
 }
 
-/// As [`has_bus`], with an X11 display.
+/// Like [`has_bus`], for an X11 display.
 pub(crate) fn has_display(name: &str) -> bool {
     if std::env::var_os(INSIDE).is_some() {
         return true;
@@ -88,7 +88,7 @@ fn a_missing_program_is_a_fault_only_where_every_test_has_to_run() {
         let run = |ci: &str| {
             let mut again = Command::new(this_program());
             again.args(["--exact", test]).env("PATH", "/nowhere").env("CI", ci).env_remove(INSIDE);
-            // Naming the frames of a panic would take longer than all else here.
+            // Symbolising a backtrace would take longer than the rest of this test.
             again.env("RUST_BACKTRACE", "0");
             let output = again.output().expect("this program runs");
             let said = [output.stdout, output.stderr].concat();

@@ -1,7 +1,7 @@
-//! The icon in the desktop's tray, where there is one.
+//! The system tray icon.
 //!
-//! Some desktops have no tray, others bring it up some time after login. The icon
-//! appears as soon as there is a place for it.
+//! Some desktops have no tray, and others start it some time after login. The icon appears as soon
+//! as a tray exists.
 
 use std::cell::Cell;
 use std::sync::mpsc::{self, Receiver, Sender};
@@ -17,60 +17,59 @@ use zbus::block_on;
 use super::icon::{Mark, icon};
 use super::{APP_ID, APP_NAME, aside};
 
-/// Who keeps the tray of a desktop.
+/// Bus name of the tray's watcher service.
 const KEEPER: &str = "org.kde.StatusNotifierWatcher";
 
-/// The bus has told everybody by then who came.
+/// Time within which the bus announces a new service to all clients.
 const NEWS_MAX: Duration = Duration::from_secs(1);
 
-/// The sizes that panels have, without and with doubled dots.
+/// Panel icon sizes, at normal and double pixel density.
 const SIDES: [usize; 4] = [16, 24, 32, 48];
 
-/// What the icon shows.
+/// The appearance of the icon and its menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Look {
-    /// Whether there is something to read.
+    /// The unread badge.
     pub mark: Mark,
-    /// Whether notifications are paused: a tick in the menu.
+    /// True if notifications are paused, shown as a tick in the menu.
     pub paused: bool,
-    /// The menu's words for [`Event::Open`].
+    /// The menu label for [`Event::Open`].
     pub open: String,
-    /// The menu's words for [`Event::Pause`].
+    /// The menu label for [`Event::Pause`].
     pub pause: String,
-    /// The menu's words for [`Event::Quit`].
+    /// The menu label for [`Event::Quit`].
     pub quit: String,
 }
 
-/// What happened at the tray.
+/// A tray event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Event {
-    /// The icon is there for people to see, or not (any more). Comes once soon
-    /// after the start, and whenever it changes.
+    /// The icon's visibility. Sent once soon after the start, and on every change.
     Shown(bool),
-    /// Somebody wants to see the window; with an activation token if the tray gave one.
+    /// The user wants to see the window. Holds an activation token if the tray provided one.
     Open(Option<String>),
-    /// Somebody wants notifications paused, or back.
+    /// The user toggled pausing of notifications.
     Pause,
-    /// Somebody wants the program to end.
+    /// The user wants to quit.
     Quit,
 }
 
-/// The icon, gone when this is dropped.
+/// The tray icon, removed when dropped.
 pub struct Tray {
     looks: Sender<Look>,
 }
 
 impl Tray {
-    /// `on_event` is called on another thread.
+    /// Starts the tray thread. `on_event` is called on another thread.
     pub fn start(look: Look, on_event: impl Fn(Event) + Send + Sync + 'static) -> Self {
         let (looks, changes) = mpsc::channel();
         aside("tray", move || run(look, &changes, Arc::new(on_event)));
         Self { looks }
     }
 
-    /// Changes what the icon shows.
+    /// Updates the icon's appearance.
     pub fn show(&self, look: Look) {
-        // Without its thread there is no tray.
+        // If the thread has exited, there is no tray to update.
         let _ended = self.looks.send(look);
     }
 }
@@ -88,8 +87,8 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
                 return;
             }
         };
-        // The library first looks for a tray and then waits for one to come: it
-        // misses one that comes in between. What it has not missed it knows soon.
+        // The library first checks for a tray and then waits for one, so it misses a tray that
+        // appears in between. It learns of any other tray promptly.
         let is_missed = || {
             handle.update(|item| item.shown.get()) == Some(Some(false))
                 && block_on(is_there()).unwrap_or(false)
@@ -107,7 +106,7 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
         }
         handle.shutdown().wait();
     };
-    // Nothing was said against it.
+    // The watcher was not reported offline, so the icon is visible.
     handle.update(|item| {
         if item.shown.get().is_none() {
             item.tell(true);
@@ -119,7 +118,7 @@ fn run(mut look: Look, changes: &Receiver<Look>, on_event: OnEvent) {
     handle.shutdown().wait();
 }
 
-/// Whether somebody keeps a tray at this moment.
+/// True if a tray watcher is currently running.
 async fn is_there() -> zbus::Result<bool> {
     let bus = zbus::Connection::session().await?;
     let (name, path) = ("org.freedesktop.DBus", "/org/freedesktop/DBus");
@@ -129,7 +128,7 @@ async fn is_there() -> zbus::Result<bool> {
 
 struct Item {
     look: Look,
-    /// What was told last.
+    /// The visibility that was last reported.
     shown: Cell<Option<bool>>,
     on_event: OnEvent,
 }
@@ -199,7 +198,7 @@ impl ksni::Tray for Item {
 
     fn watcher_offline(&self, _why: OfflineReason) -> bool {
         self.tell(false);
-        // It may come back.
+        // The tray may come back.
         true
     }
 }
@@ -209,7 +208,7 @@ fn open_event() -> Event {
     Event::Open(ksni::current_xdg_activation_token())
 }
 
-/// Words in a menu, where one underscore would mark a key.
+/// Escapes a menu label, in which a single underscore would mark an access key.
 fn label(words: &str) -> String {
     words.replace('_', "__")
 }
@@ -226,7 +225,7 @@ fn pixmaps(mark: Mark) -> Vec<ksni::Icon> {
 fn paint(mark: Mark) -> Vec<ksni::Icon> {
     let paint = |&side: &usize| {
         let mut data = icon(side, mark).rgba;
-        // Trays want the opacity first.
+        // Trays expect ARGB order.
         data.chunks_exact_mut(4).for_each(|dot| dot.rotate_right(1));
         let side = i32::try_from(side).unwrap_or_default();
         ksni::Icon { width: side, height: side, data }

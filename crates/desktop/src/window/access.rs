@@ -1,5 +1,5 @@
-//! Who cannot see the window hears it: every control of every scene has a name, in
-//! languages of both directions. The filled [`State`] here serves other tests too.
+//! Accessibility tests: every control in every scene has a name, in languages of both directions.
+//! Other tests also use the fixture [`State`] defined here.
 
 use eframe::egui::{Role, Sense, Theme, WidgetInfo, vec2};
 use egui_kittest::Harness;
@@ -20,36 +20,37 @@ use crate::state::{
 };
 use crate::words::Words;
 
-/// `invite-no-relay` and `invite-bare` of `spec/vectors/invite.json`, which are of one person.
+/// `invite-no-relay` and `invite-bare` from `spec/vectors/invite.json`, which belong to one
+/// identity.
 pub(super) const INVITE: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzaj\
     zo4hkq7ixl5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww\
     23lnnvww23lnnvww23lnnvww23lnnvww23lnnvwwqbz3pktza";
 pub(super) const INVITE_NEAR: &str =
     "mesh:acfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzngwmwda";
-/// Who they are.
+/// The identity in those invites.
 pub(super) const INVITED: &str = "8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c";
 
 pub(super) const ME: &str = "a11ce00000000000";
 pub(super) const BOB: &str = "b0b0b0b0b0b0b0b0";
 pub(super) const CAROL: &str = "ca401ca401ca401c";
-/// Somebody who asks, and is called Bob too.
+/// A stranger who sends a contact request and is also called Bob.
 pub(super) const STRANGER: &str = "5742a9e55742a9e5";
-/// Somebody nearby.
+/// A nearby peer.
 pub(super) const DANA: &str = "da4ada4ada4ada4a";
 pub(super) const NOW: u64 = 1_800_000_000_000;
 
-/// A window, what it is painted from, and what was done in it.
+/// The inputs of a test window, and a log of what happened in it.
 pub(super) struct Shown {
     pub(super) state: State,
     pub(super) words: Words,
     pub(super) memory: Memory,
-    /// What the person did, oldest first.
+    /// The user's actions, oldest first.
     pub(super) done: Vec<Action>,
-    /// What followed from it.
+    /// The resulting effects.
     pub(super) orders: Vec<Order>,
 }
 
-/// A window of this size in points; what is done in it changes its state as in the program.
+/// Creates a test window of `size` points. Actions update its state as in the real app.
 pub(super) fn window(state: State, language: &str, size: [f32; 2]) -> Harness<'static, Shown> {
     let words = Words::of(language);
     let side = if words.language.right_to_left { Side::Rtl } else { Side::Ltr };
@@ -117,7 +118,7 @@ fn message(row: u64, direction: &str, text: &str) -> MessageLine {
     }
 }
 
-/// Who asks, with this name.
+/// Returns a contact request from a stranger with this name.
 pub(crate) fn asking(name: &str) -> RequestedLine {
     RequestedLine {
         identity: STRANGER.into(),
@@ -129,7 +130,7 @@ pub(crate) fn asking(name: &str) -> RequestedLine {
     }
 }
 
-/// Safety is on and Tor is not there; two networks, one of them trusted.
+/// Returns a status with Safety on, Tor missing and two networks, one of them trusted.
 pub(super) fn cut_off() -> Safety {
     let network = |interface: &str, trusted| NetworkLine {
         interface: interface.into(),
@@ -151,7 +152,8 @@ pub(super) fn cut_off() -> Safety {
     }
 }
 
-/// An open window: Bob and Carol are contacts, a stranger called Bob asks, Dana is near.
+/// Returns an open profile: Bob and Carol are contacts, a stranger called Bob has sent a request,
+/// and Dana is nearby.
 pub(super) fn filled() -> State {
     let mut state = State::default();
     state.hear(News::Opened { shared: false });
@@ -179,7 +181,7 @@ pub(super) fn filled() -> State {
     state
 }
 
-/// Every scene of the window, with a name for messages of tests.
+/// Returns every scene, with a name for failure messages.
 fn scenes() -> Vec<(&'static str, State)> {
     let at = |change: &dyn Fn(&mut State)| {
         let mut state = filled();
@@ -259,13 +261,13 @@ fn scenes() -> Vec<(&'static str, State)> {
     ]
 }
 
-/// What is wrong with how a scene sounds.
+/// Returns the accessibility problems of a scene.
 fn faults(scene: &str, window: &Harness<'_, Shown>) -> Vec<String> {
     let mut faults: Vec<String> =
         window.unnamed_widgets().into_iter().map(|fault| format!("{scene}: {fault}")).collect();
     for node in window.root().children_recursive() {
         let label = node.accesskit_node().label().unwrap_or_default();
-        // What Fluent writes where a text lacks something that belongs into it.
+        // Fluent writes this for a missing argument.
         if label.contains("{$") || label.contains("{ $") {
             faults.push(format!("{scene}: nothing was put into {label:?}"));
         }

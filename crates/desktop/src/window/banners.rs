@@ -1,4 +1,4 @@
-//! What is wrong with the store or the profile, above everything.
+//! Bars at the top of the window for store and profile problems.
 
 use eframe::egui::{Rect, Ui, vec2};
 use tortalk_node::control::protocol::Elsewhere;
@@ -10,7 +10,7 @@ use crate::look::widgets;
 use crate::state::{About, Action, Outcome};
 use crate::window::Scene;
 
-/// Paints what there is, and returns the rest of `all`.
+/// Renders the active bars and returns the rest of `all`.
 pub(super) fn notices(ui: &mut Ui, all: Rect, scene: Scene<'_>, out: &mut Vec<Action>) -> Rect {
     let elsewhere = scene.state.status.as_ref().and_then(|status| status.elsewhere);
     let all = match elsewhere {
@@ -68,7 +68,7 @@ fn closable_bar(
     rest
 }
 
-/// Paints a line; returns where, and what is left below.
+/// Renders a warning bar. Returns its rectangle and the area below it.
 pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     let t = theme::of(ui);
     let side = Side::of(ui);

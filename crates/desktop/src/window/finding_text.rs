@@ -10,21 +10,21 @@ const MINUTE: u64 = 60_000;
 const TWO_HOURS: u64 = 2 * 60 * MINUTE;
 const TWO_DAYS: u64 = 48 * 60 * MINUTE;
 
-/// What is so, and what to do about it, if anything.
+/// Returns a finding's description and its remedy, if any.
 pub(super) fn answer(words: &Words, finding: &Finding) -> (String, String) {
     translated(words, finding).unwrap_or_else(|| {
-        // `doctor` puts a colon between them.
+        // `doctor` separates the two with a colon.
         let (is, to_do) = finding.line.split_once(": ").unwrap_or((&finding.line, ""));
         (sentence(is), sentence(to_do))
     })
 }
 
-/// The two lines of its text. What has none is said in English.
+/// Returns the two lines of a finding's translation. Without one, callers fall back to English.
 pub(super) fn translated(words: &Words, finding: &Finding) -> Option<(String, String)> {
     if finding.id.starts_with("relay-")
         && let Some(Value::Text(url)) = finding.values.get("url")
     {
-        // How it stands with a relay is said in the settings, too.
+        // Relay states share their strings with the settings page.
         return Some((url.clone(), words.find(&format!("settings-{}", finding.id), &[])?));
     }
     let texts: Vec<(&'static str, String)> =
@@ -45,7 +45,7 @@ fn in_words(words: &Words, name: &str, value: &Value) -> String {
         ("error", Value::Text(error)) => return sentence(error),
         _ => return value.to_string(),
     };
-    // As `doctor` rounds it in English.
+    // Round as `doctor` does in English.
     let ms = ms.saturating_add(MINUTE / 2);
     match ms {
         0..TWO_HOURS => say!(words, "doctor-minutes", count = ms / MINUTE),

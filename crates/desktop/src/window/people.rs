@@ -1,4 +1,4 @@
-//! Meeting people: the first start, adding somebody, who asks, comparing numbers.
+//! Views for meeting people: first start, adding a contact, contact requests and safety numbers.
 
 use std::path::PathBuf;
 
@@ -26,19 +26,19 @@ mod tests;
 
 pub(super) use parts::digits;
 
-/// What these views remember between frames.
+/// State of these views that persists between frames.
 #[derive(Default)]
 pub struct Memory {
     before: before::Memory,
     hello: stranger::Memory,
-    /// Whose texts the next two are: another dialog begins anew.
+    /// The dialog that the next two fields belong to. Opening another dialog resets them.
     dialog: Option<Dialog>,
     add: add::Memory,
     contact: contact::Memory,
 }
 
 impl Memory {
-    /// Nobody is said hello to at the moment.
+    /// Records that the hello page is not open.
     pub const fn leave(&mut self) {
         self.hello.leave();
     }
@@ -54,7 +54,7 @@ impl Memory {
         self.before = before::Memory::default();
     }
 
-    /// No dialog is open: what was typed into the last one is over.
+    /// Discards the input of the last dialog once none is open.
     pub fn closed(&mut self) {
         if self.dialog.take().is_some() {
             (self.add, self.contact) = Default::default();
@@ -62,7 +62,7 @@ impl Memory {
     }
 }
 
-/// Paints what stands there until a profile is open.
+/// Renders the screens shown until a profile is open.
 pub fn before(
     ui: &mut Ui,
     rect: Rect,
@@ -73,7 +73,7 @@ pub fn before(
     before::show(ui, rect, scene, &mut memory.before, out);
 }
 
-/// Paints somebody who asks to be a contact.
+/// Renders an incoming contact request.
 pub fn request(
     ui: &mut Ui,
     rect: Rect,
@@ -85,7 +85,7 @@ pub fn request(
     stranger::request(ui, rect, who, scene, out);
 }
 
-/// Paints somebody nearby, to say hello to.
+/// Renders the page for saying hello to a nearby user.
 pub fn hello(
     ui: &mut Ui,
     rect: Rect,
@@ -97,7 +97,7 @@ pub fn hello(
     stranger::hello(ui, rect, who, scene, &mut memory.hello, out);
 }
 
-/// Paints the dialog that lies above everything.
+/// Renders the open dialog.
 pub fn dialog(
     ui: &mut Ui,
     dialog: &Dialog,
@@ -124,7 +124,7 @@ pub fn recovery_sheet(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     recovery_sheet::show(ui, scene, out);
 }
 
-/// Takes pictures that are dropped anywhere onto the window: an invite is looked for in them.
+/// Accepts images dropped anywhere on the window, to scan them for invites.
 pub fn dropped(ui: &Ui, scene: Scene<'_>, out: &mut Vec<Action>) {
     let (held, files) = ui.input(|input| {
         let files = input.raw.dropped_files.iter().map(|file| file.path().to_owned());

@@ -9,7 +9,7 @@ use crate::look::theme::Tokens;
 use crate::say;
 use crate::state::Person;
 
-/// The text id and colour of the status line under a contact's name.
+/// Returns the message id and colour of the status line under a contact's name.
 pub(super) fn line(t: &Tokens, scene: Scene<'_>, person: &Person) -> (&'static str, Color32) {
     let relays = scene.state.relays_of(&person.id);
     if person.is_blocked() {
@@ -60,7 +60,7 @@ pub(super) fn why_waiting(scene: Scene<'_>, person: &Person) -> Option<String> {
     })
 }
 
-/// The state of one of a contact's relays, in words.
+/// Describes the state of one of a contact's relays.
 pub(super) fn describe(scene: Scene<'_>, relay: &ContactRelay) -> String {
     match relay.state {
         Some(state) => {
@@ -76,7 +76,7 @@ fn is_waiting_for_tor(scene: Scene<'_>) -> bool {
     matches!(scene.state.stand(), Stand::GettingReady { .. } | Stand::CutOff(_))
 }
 
-/// The first relay, if the last attempt failed for all of them.
+/// Returns the first relay, if the last attempt failed for all of them.
 fn failed_relay(relays: &[ContactRelay]) -> Option<&ContactRelay> {
     let failed = |relay: &ContactRelay| relay.state.is_some_and(|state| state != RelayState::Up);
     relays.first().filter(|_| relays.iter().all(failed))

@@ -1,4 +1,4 @@
-//! Finding somebody or something to do by typing, and the list of keys.
+//! The command palette and the list of keyboard shortcuts.
 
 use eframe::egui::Ui;
 
@@ -9,13 +9,13 @@ mod keys;
 mod palette;
 mod things;
 
-/// What they remember between frames.
+/// State that persists between frames.
 #[derive(Default)]
 pub struct Memory {
     palette: palette::Memory,
 }
 
-/// Paints the one that is open.
+/// Renders whichever of the two is open.
 pub fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     match scene.state.dialog {
         Some(Dialog::Palette) => palette::show(ui, scene, &mut memory.palette, out),

@@ -17,7 +17,7 @@ pub(super) fn describe(
         Some((state @ (RelayState::NotPrivate | RelayState::Safety), reason)) => {
             (not_private(state, reason), Icon::TriangleAlert)
         }
-        // Since then Safety was switched on, and Tor is used.
+        // Safety has since been switched on, so Tor is used.
         Some((_, Some(Unreached::NotDialled))) if safety => ("connecting", Icon::Cloud),
         Some((_, Some(Unreached::NotDialled))) => ("not-dialled", Icon::CloudOff),
         None | Some((RelayState::Connecting, _)) => ("connecting", Icon::Cloud),
@@ -36,7 +36,8 @@ pub(super) fn describe(
     (scene.words.say(&format!("settings-relay-{id}")).into_owned(), glyph)
 }
 
-/// Why nothing is sent to a relay on whose way others could listen.
+/// Returns the message id suffix that explains why a relay is not used over a connection open to
+/// eavesdropping.
 const fn not_private(state: RelayState, reason: Option<Unreached>) -> &'static str {
     match reason {
         Some(Unreached::Clock) => "clock",

@@ -1,4 +1,4 @@
-//! Safety in words and signs, the same wherever the window shows it.
+//! Text and icons for the Safety status, shared by all views that show it.
 
 use eframe::egui::Color32;
 use tortalk_client::doctor;
@@ -12,7 +12,7 @@ use crate::look::theme::Tokens;
 use crate::say;
 use crate::state::{Action, Page};
 
-/// How it stands, as people see it.
+/// The Safety status as presented to the user.
 pub(super) struct Shown {
     pub(super) glyph: Icon,
     pub(super) ink: Color32,
@@ -22,7 +22,7 @@ pub(super) struct Shown {
 impl Shown {
     pub(super) fn of(t: &Tokens, scene: Scene<'_>) -> Self {
         let (id, glyph, ink) = match scene.state.stand() {
-            // Another program has to be started anew before it holds.
+            // The other process must be restarted before this applies.
             Stand::TurningOn if scene.state.node_is_older => ("later", Icon::ShieldAlert, t.warn),
             Stand::Off if scene.state.uses_relays() => ("off", Icon::Shield, t.soft),
             Stand::Off => ("idle", Icon::Shield, t.soft),
@@ -37,7 +37,7 @@ impl Shown {
         Self { glyph, ink, id }
     }
 
-    /// A few words for the foot of the list.
+    /// Returns the short form for the sidebar footer.
     pub(super) fn line(&self, scene: Scene<'_>) -> String {
         match scene.state.stand() {
             Stand::GettingReady { percent, .. } => {
@@ -47,13 +47,13 @@ impl Shown {
         }
     }
 
-    /// The same as a sentence of its own.
+    /// Returns the status as a full sentence.
     pub(super) fn sentence(&self, scene: Scene<'_>) -> String {
         let id = if self.id == "later" { "turning-on" } else { self.id };
         scene.words.say(&format!("talk-safety-{id}")).into_owned()
     }
 
-    /// What that means; where Tor does not work, why and what to do.
+    /// Returns an explanation of the status, with cause and remedy if Tor is not working.
     pub(super) fn means(&self, scene: Scene<'_>) -> String {
         if matches!(scene.state.stand(), Stand::CutOff(_)) {
             return match doctor::tor_trouble(&scene.state.safety.tor) {
@@ -69,7 +69,8 @@ impl Shown {
     }
 }
 
-/// What lets people be found on the network that one is on; with several one chooses.
+/// Returns the action that enables discovery on the current network. With several networks, it
+/// opens the page for choosing.
 pub(super) fn trust(untrusted: &[&NetworkLine]) -> Option<Action> {
     match untrusted {
         [] => None,

@@ -1,4 +1,4 @@
-//! Settings, why nobody is there, and what others made.
+//! The settings, network diagnostics and credits pages.
 
 use eframe::egui::{Align, Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
 
@@ -24,21 +24,20 @@ mod strength;
 
 pub use part::Part;
 
-/// What these pages remember between frames.
+/// State of these pages that persists between frames.
 #[derive(Default)]
 pub struct Memory {
-    /// What was changed last: what is wrong with it stands there.
+    /// The setting changed last. Any error is shown there.
     changed: Option<Part>,
-    /// What is wrong with what was to be changed, by the id of its text: the node was not
-    /// asked.
+    /// Message id of a local validation error, for a change that was not sent to the node.
     mistake: Option<(Part, &'static str)>,
-    /// What somebody looked for, until they do something.
+    /// The setting that the user searched for, highlighted until the next input.
     marked: Option<Part>,
-    /// The list of choices that is open.
+    /// The setting whose drop-down is open.
     choosing: Option<Part>,
-    /// Lists that are open.
+    /// The expanded sections.
     unfolded: Vec<Part>,
-    /// What is typed into a field, while it differs from what holds.
+    /// Text typed into a field, while it differs from the stored value.
     typed: Option<(Part, String)>,
     passphrase: Option<passphrase::Form>,
     recovery: Option<(Part, recovery::Form)>,
@@ -46,7 +45,7 @@ pub struct Memory {
     network: network::Memory,
 }
 
-/// Shows a setting when the page is painted next.
+/// Scrolls to a setting the next time the page is rendered.
 pub fn open_at(ctx: &Context, part: Part) {
     ctx.data_mut(|data| data.insert_temp(looked_for(), part));
 }
@@ -55,7 +54,7 @@ fn looked_for() -> Id {
     Id::unique("tortalk setting")
 }
 
-/// What the parts of a page need.
+/// The context passed to each section of a page.
 struct Desk<'a, 'b> {
     scene: Scene<'a>,
     memory: &'b mut Memory,
@@ -63,14 +62,14 @@ struct Desk<'a, 'b> {
 }
 
 impl Desk<'_, '_> {
-    /// Changes something; what is wrong with it is shown at `part`.
+    /// Emits a change. Any resulting error is shown at `part`.
     fn change(&mut self, part: Part, action: Action) {
         self.memory.changed = Some(part);
         self.memory.mistake = None;
         self.out.push(action);
     }
 
-    /// What is wrong with what was changed last, if it was this.
+    /// Returns the error of the last change, if it was to `part`.
     fn wrong(&self, part: Part) -> Option<String> {
         if let Some((_, id)) = self.memory.mistake.filter(|(of, _)| *of == part) {
             return Some(self.scene.words.say(id).into_owned());
@@ -80,7 +79,7 @@ impl Desk<'_, '_> {
         here.then(|| notice.line.localize(self.scene.words))
     }
 
-    /// A part of the page, with what is wrong with it below.
+    /// Renders a setting, with its error below it.
     fn part(&mut self, ui: &mut Ui, part: Part, content: impl FnOnce(&mut Ui, &mut Self)) {
         let top = ui.cursor().top();
         content(ui, self);
@@ -107,7 +106,7 @@ impl Desk<'_, '_> {
         }
     }
 
-    /// What is typed into the field of `part`, if anything is.
+    /// Takes the text typed into the field of `part`, if any.
     fn typed(&mut self, part: Part) -> Option<String> {
         self.memory.typed.take_if(|(of, _)| *of == part).map(|(_, text)| text)
     }
@@ -125,7 +124,7 @@ impl Desk<'_, '_> {
     }
 }
 
-/// Paints the settings.
+/// Renders the settings page.
 pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     if let Some(part) = ui.data(|data| data.get_temp::<Part>(looked_for())) {
         memory.unfolded.extend(part.within());
@@ -145,13 +144,13 @@ pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out:
     });
 }
 
-/// Whether somebody presses something.
+/// True if a key or pointer button was pressed.
 fn is_used(input: &InputState) -> bool {
     let pressed = |event: &Event| matches!(event, Event::Key { pressed: true, repeat: false, .. });
     input.pointer.any_pressed() || input.events.iter().any(pressed)
 }
 
-/// Paints what is known of this machine and its network.
+/// Renders the diagnostics for this host and its network.
 pub fn network(
     ui: &mut Ui,
     rect: Rect,
@@ -165,7 +164,7 @@ pub fn network(
     page::show(ui, rect, &title, &mut desk, network::show);
 }
 
-/// Paints how it stands with Safety.
+/// Renders the Safety page.
 pub fn safety(
     ui: &mut Ui,
     rect: Rect,
@@ -179,7 +178,7 @@ pub fn safety(
     page::show(ui, rect, &title, &mut desk, safety::show);
 }
 
-/// Paints the page of one contact.
+/// Renders a contact's details page.
 pub fn contact(ui: &mut Ui, rect: Rect, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
     let Some(person) = scene.state.people.get(who) else { return };
     let mut memory = Memory::default();
@@ -188,7 +187,7 @@ pub fn contact(ui: &mut Ui, rect: Rect, who: &PersonId, scene: Scene<'_>, out: &
     page::show(ui, rect, &title, &mut desk, |ui, desk| contact::show(ui, desk, person));
 }
 
-/// Paints what others made, and under which licence.
+/// Renders the third-party works and their licences.
 pub fn credits(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>) {
     let mut memory = Memory::default();
     let mut desk = Desk { scene, memory: &mut memory, out };
@@ -197,11 +196,11 @@ pub fn credits(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>)
 }
 
 impl Memory {
-    /// Nobody looks at the settings: passphrases and codes that were typed are gone.
+    /// Discards typed passphrases and codes when the settings page is not open.
     pub fn leave(&mut self) {
         self.passphrase = None;
         self.recovery = None;
-        // These are typed on another page.
+        // Bridges are typed on another page.
         self.typed.take_if(|(part, _)| *part != Part::Bridges);
     }
 }

@@ -1,4 +1,4 @@
-//! The list: search, who asks, conversations, who is nearby, and Safety.
+//! The sidebar: search, contact requests, conversations, nearby users and Safety.
 
 use std::collections::BTreeSet;
 
@@ -21,37 +21,37 @@ mod safety;
 use entries::Entry;
 pub use names::Names;
 
-/// The height of the part above the list.
+/// Height of the header above the list.
 const HEAD: f32 = 64.0;
-/// The height of Safety.
+/// Height of the Safety footer.
 const FOOT: f32 = 72.0;
-/// The height of the line that leads to people nearby.
+/// Height of the bar that scrolls to nearby users.
 const BELOW: f32 = 40.0;
-/// Rows that are laid out above and below what is seen, so that the keyboard gets there.
+/// Overscan above and below the viewport, so that keyboard focus can move there.
 const BESIDE: f32 = 64.0;
 
-/// What the list remembers between frames.
+/// The sidebar's state between frames.
 #[derive(Default)]
 pub struct Memory {
-    /// What is typed into the search.
+    /// The search query.
     typed: String,
-    /// All who ask are shown.
+    /// True if all contact requests are shown.
     all_who_ask: bool,
-    /// The menu of a conversation, and where it was opened.
+    /// The open context menu of a conversation.
     menu: Option<menu::Menu>,
     safety: safety::Memory,
     names: Names,
-    /// Who was nearby in the last frame; nobody knows before the first one.
+    /// The nearby peers in the last frame; `None` before the first frame.
     near: Option<BTreeSet<PersonId>>,
-    /// Who has come since then.
+    /// Peers that have appeared since then.
     came: BTreeSet<PersonId>,
-    /// The first row is to have the keyboard.
+    /// True if the first row should take the focus.
     into_list: bool,
-    /// How far the list is to be scrolled.
+    /// The pending scroll offset.
     scroll_to: Option<f32>,
 }
 
-/// Paints the list.
+/// Renders the sidebar.
 pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let t = theme::of(ui);
     ui.painter().rect_filled(rect, 0, t.side);
@@ -68,7 +68,7 @@ pub fn show(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out:
     menu::show(ui, scene, &mut memory.menu, out);
 }
 
-/// The user's avatar, the search field, and the Add and Settings buttons.
+/// Renders the user's avatar, the search field, and the Add and Settings buttons.
 fn head(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let side = Side::of(ui);
     let me = &scene.state.me;
@@ -126,9 +126,9 @@ fn head(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
     }
 }
 
-/// Lays out only the rows that are seen: there may be thousands.
+/// Renders the list. Only visible rows are laid out, because there may be thousands.
 fn list(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
-    // Rows read it while they change the rest.
+    // Moved out so that rows can read it while they mutate the other state.
     let mut names = std::mem::take(&mut memory.names);
     names.follow(scene.state);
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
@@ -156,7 +156,7 @@ fn list(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
                 }
                 let size = vec2(rect.width(), entry.height());
                 let place = Rect::from_min_size(origin + vec2(0.0, *top), size);
-                // An id of its own, however many rows are above it.
+                // A stable id, independent of the rows above.
                 let id = ui.scope_id().with(entry.key());
                 let row = UiBuilder::new().scope_id(id).max_rect(place);
                 ui.scope_builder(row, |ui| rows::show(ui, entry, scene, &names, memory, out));
@@ -176,7 +176,8 @@ fn list(ui: &mut Ui, rect: Rect, scene: Scene<'_>, memory: &mut Memory, out: &mu
     }
 }
 
-/// A line at the foot of the list for what is farther down.
+/// Renders a bar at the bottom of the list that points to entries further down. Returns true if it
+/// was clicked.
 fn leads_down(ui: &Ui, rect: Rect, words: &str) -> bool {
     let t = theme::of(ui);
     let side = Side::of(ui);
@@ -192,7 +193,7 @@ fn leads_down(ui: &Ui, rect: Rect, words: &str) -> bool {
     response.clicked()
 }
 
-/// The face of somebody.
+/// Returns the avatar inputs for a user.
 fn face<'a>(id: &'a PersonId, name: &'a str) -> Face<'a> {
     Face { key: id.as_str().as_bytes(), name }
 }

@@ -1,4 +1,4 @@
-//! A conversation: header, messages, the field to write in, and where a message is.
+//! The chat view: header, messages, composer and delivery details.
 
 use std::borrow::Cow;
 
@@ -30,15 +30,15 @@ mod view_state;
 #[cfg(test)]
 mod tests;
 
-/// How high the header is.
+/// Height of the header.
 const HEAD: f32 = 64.0;
 
-/// What conversations remember between frames.
+/// The chat view's state between frames.
 #[derive(Default)]
 pub struct Memory {
-    /// With whom.
+    /// The contact that this state belongs to.
     who: Option<PersonId>,
-    /// The menu of the header is open.
+    /// True if the header's menu is open.
     menu: bool,
     find: find::Memory,
     view: view_state::Memory,
@@ -52,7 +52,7 @@ impl Memory {
     }
 }
 
-/// A conversation that is open, and what is known of it.
+/// The inputs for rendering an open conversation.
 #[derive(Clone, Copy)]
 struct Talk<'a> {
     scene: Scene<'a>,
@@ -63,7 +63,7 @@ struct Talk<'a> {
 }
 
 impl<'a> Talk<'a> {
-    /// Who wrote a message.
+    /// Returns the name of a message's author.
     fn writer(&self, entry: &Entry<'_>) -> Cow<'a, str> {
         if entry.is_mine() {
             self.scene.words.say("talk-you")
@@ -72,12 +72,12 @@ impl<'a> Talk<'a> {
         }
     }
 
-    /// What was begun and not sent.
+    /// Returns the unsent draft.
     fn draft(&self) -> &'a str {
         self.scene.state.notes.draft(self.who)
     }
 
-    /// What went wrong here, or is not as somebody might think.
+    /// Returns the error or contact notice to show in this conversation.
     fn notice(&self) -> Option<Cow<'a, str>> {
         let state = self.scene.state;
         let here = |notice: &&Notice| matches!(&notice.about, About::Chat(who) if who == self.who);
@@ -100,7 +100,7 @@ impl<'a> Talk<'a> {
     }
 }
 
-/// Paints the conversation with somebody.
+/// Renders the conversation with a contact.
 pub fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -141,12 +141,12 @@ pub fn show(
     card::show(ui, &talk, &mut memory.view, &mut memory.compose, out);
 }
 
-/// Paints what stands there while nobody was chosen.
+/// Renders the placeholder shown while no conversation is selected.
 pub fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>) {
     apart::nobody(ui, rect, scene, out);
 }
 
-/// Asks whether to open an address of a message in the browser.
+/// Asks whether to open a link from a message in the browser.
 pub fn link(ui: &Ui, url: &str, scene: Scene<'_>, out: &mut Vec<Action>) {
     apart::link(ui, url, scene, out);
 }

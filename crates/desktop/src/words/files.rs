@@ -1,8 +1,8 @@
-//! The files with the texts, put into the program.
+//! The Fluent files, embedded in the binary.
 
 macro_rules! files {
     ($($code:literal),+ $(,)?) => {
-        /// The texts of a language, one file for each part of the window.
+        /// Returns a language's sources, one per area of the UI.
         pub(super) fn of(code: &str) -> &'static [&'static str] {
             match code {
                 $($code => &[

@@ -1,17 +1,17 @@
-//! The languages that the window speaks.
+//! The supported UI languages.
 
 /// A language.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Language {
-    /// Its code, as its folder in `locales/`.
+    /// Its code, which is also its directory in `locales/`.
     pub code: &'static str,
-    /// Its name, in itself.
+    /// Its native name.
     pub name: &'static str,
-    /// It is written from right to left.
+    /// True if it is written from right to left.
     pub right_to_left: bool,
 }
 
-/// All of them; the first one is complete.
+/// All languages. The first one is complete.
 pub const LANGUAGES: &[Language] = &[
     Language { code: "en", name: "English", right_to_left: false },
     Language { code: "de", name: "Deutsch", right_to_left: false },
@@ -24,7 +24,7 @@ pub const LANGUAGES: &[Language] = &[
 ];
 
 impl Language {
-    /// By its code or by what a system calls it, such as `de_AT.UTF-8`.
+    /// Finds a language by code or by locale name, such as `de_AT.UTF-8`.
     pub fn find(code: &str) -> &'static Self {
         let first = code.split(['-', '_', '.']).next().unwrap_or_default().to_lowercase();
         LANGUAGES.iter().find(|language| language.code == first).unwrap_or(&LANGUAGES[0])

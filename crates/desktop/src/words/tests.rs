@@ -6,7 +6,7 @@ use proc_macro2::{TokenStream, TokenTree};
 
 use super::*;
 
-/// Every text of a language with the names of what is put into it.
+/// Returns every message id of a language with the names of its arguments.
 fn texts(code: &str) -> BTreeMap<String, BTreeSet<String>> {
     let mut texts = BTreeMap::new();
     for file in files::of(code) {
@@ -30,19 +30,19 @@ fn texts(code: &str) -> BTreeMap<String, BTreeSet<String>> {
     texts
 }
 
-/// What the sources say to get a text.
+/// The message ids that the sources refer to.
 #[derive(Default)]
 struct Asked {
-    /// What stands where only the id of a text can stand.
+    /// Strings in positions that can only hold a message id.
     ids: BTreeSet<String>,
-    /// Every string that has the form of an id, since many come by a constant or a `match`.
+    /// Every string that looks like an id, since many are passed via a constant or a `match`.
     strings: BTreeSet<String>,
-    /// What may be put together from such strings; not all of it is asked for.
+    /// Ids that could be composed from such strings. Not all of them are used.
     composed: BTreeSet<String>,
 }
 
 impl Asked {
-    /// Of all sources below a folder. Tests do not count: the program has to ask.
+    /// Scans all sources below a directory. Tests are excluded: the app itself must use each id.
     fn in_folder(&mut self, folder: &Path) {
         for entry in fs::read_dir(folder).expect("the sources are here") {
             let path = entry.expect("it can be read").path();
@@ -61,7 +61,8 @@ impl Asked {
     fn in_source(&mut self, source: TokenStream) {
         let mut strings = BTreeSet::new();
         self.in_tokens(source, &mut strings);
-        // `format!("side-safety-{id}")` asks for what the other strings of its file make of it.
+        // `format!("side-safety-{id}")` counts as using each id that the file's other strings can
+        // form.
         let composed: Vec<_> = strings
             .iter()
             .filter_map(|string| {
@@ -106,7 +107,7 @@ impl Asked {
     }
 }
 
-/// What a string in the sources says; ids need no escapes.
+/// Returns the value of a string literal. Ids need no escapes.
 fn string(token: &TokenTree) -> Option<String> {
     let written = token.to_string();
     Some(written.strip_prefix('"')?.strip_suffix('"')?.to_owned())
@@ -125,7 +126,7 @@ fn asked() -> Asked {
 
 #[test]
 fn every_text_that_is_asked_for_exists() {
-    // The texts of a part of the window begin with its name: `talk-send`.
+    // Message ids start with the name of their UI area: `talk-send`.
     const PARTS: [&str; 8] =
         ["contact-", "edit-", "error-", "machine-", "people-", "settings-", "side-", "talk-"];
     let english = texts("en");
@@ -136,7 +137,7 @@ fn every_text_that_is_asked_for_exists() {
     assert!(missing.is_empty(), "no text for {missing:?}");
 }
 
-/// It also shows that the sources were understood: each text was found in them.
+/// This also validates the scanner, since it must find every message in the sources.
 #[test]
 fn every_text_is_asked_for() {
     let Asked { ids, strings, composed } = asked();
@@ -148,7 +149,7 @@ fn every_text_is_asked_for() {
     assert!(idle.is_empty(), "nothing says {idle:?}");
 }
 
-/// The ids of what `doctor` can find, with the names of what is put into each.
+/// Returns the ids of all `doctor` findings, with the names of their arguments.
 fn findings() -> BTreeMap<String, BTreeSet<String>> {
     fn look(tokens: TokenStream, found: &mut BTreeMap<String, BTreeSet<String>>) {
         let tokens: Vec<_> = tokens.into_iter().collect();
@@ -180,7 +181,7 @@ fn findings() -> BTreeMap<String, BTreeSet<String>> {
 #[test]
 fn what_doctor_finds_is_said_with_what_it_has_found() {
     let english = texts("en");
-    // A window has its profile open, and a node.
+    // The app always has an open profile and a running node.
     let elsewhere = |id: &str| id.starts_with("profile-") || id == "node-off";
     for (id, known) in findings().into_iter().filter(|(id, _)| !elsewhere(id)) {
         let with = english.get(&format!("doctor-{id}"));

@@ -50,14 +50,14 @@ impl Formats {
     }
 }
 
-/// The name of the locale that the system uses for times.
+/// Returns the name of the locale that the system uses for times.
 pub fn system_locale() -> String {
     let variable = |name: &str| env::var(name).ok().filter(|value| !value.is_empty());
     let posix = ["LC_ALL", "LC_TIME", "LANG"].into_iter().find_map(variable);
     posix.or_else(sys_locale::get_locale).unwrap_or_default()
 }
 
-/// The time of day.
+/// Formats the time of day.
 pub fn time(words: &Words, unix_ms: u64) -> String {
     let time = local(unix_ms).and_then(|at| {
         Time::try_new(at.hour().unsigned_abs(), at.minute().unsigned_abs(), 0, 0).ok()
@@ -65,7 +65,8 @@ pub fn time(words: &Words, unix_ms: u64) -> String {
     time.map_or_else(|| "–".to_owned(), |time| words.formats.time.format(&time).to_string())
 }
 
-/// For a list: the time today, a weekday within the week, else the day.
+/// Formats a timestamp for a list: the time if today, the weekday within a week, otherwise the
+/// date.
 pub fn short(words: &Words, unix_ms: u64, now: u64) -> String {
     let Some((day, today)) = days(unix_ms, now) else { return time(words, unix_ms) };
     if day == today {
@@ -84,7 +85,7 @@ pub fn short(words: &Words, unix_ms: u64, now: u64) -> String {
     }
 }
 
-/// For a line between days: Today, Yesterday, `Thu 12 Mar`.
+/// Formats a date divider: Today, Yesterday, `Thu 12 Mar`.
 pub fn day(words: &Words, unix_ms: u64, now: u64) -> String {
     let Some((day, today)) = days(unix_ms, now) else { return String::new() };
     if day == today {
@@ -101,7 +102,7 @@ pub fn day(words: &Words, unix_ms: u64, now: u64) -> String {
     }
 }
 
-/// The time today, else the day and the time.
+/// Formats the time if today, otherwise the day and the time.
 pub fn full(words: &Words, unix_ms: u64, now: u64) -> String {
     let time = time(words, unix_ms);
     match days(unix_ms, now) {
@@ -113,7 +114,7 @@ pub fn full(words: &Words, unix_ms: u64, now: u64) -> String {
     }
 }
 
-/// Whether two moments are of one day here.
+/// True if two timestamps are on the same local day.
 pub fn same_day(one: u64, other: u64) -> bool {
     days(one, other).is_some_and(|(one, other)| one == other)
 }
@@ -123,8 +124,8 @@ fn parse(name: &str) -> Option<Locale> {
     name.split(['.', '@']).next().filter(|name| *name != "POSIX")?.replace('_', "-").parse().ok()
 }
 
-/// Whether a locale's default clock has 12 hours. ICU4X does not expose that, so it is read off
-/// a formatted time.
+/// True if a locale's default clock has 12 hours. ICU4X does not expose that, so it is inferred
+/// from a formatted time.
 fn has_12_hours(locale: &Locale) -> bool {
     let afternoon = |hour_cycle| {
         let mut prefs = DateTimeFormatterPreferences::from(locale);

@@ -1,4 +1,4 @@
-//! What the person likes, and what the system says where they have not chosen.
+//! Tests for user preferences and the system defaults behind them.
 
 use tortalk_desktop::prefs::{Animations, Prefs};
 use tortalk_desktop::state::{Action, Machine, News};

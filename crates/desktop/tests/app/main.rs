@@ -1,5 +1,5 @@
-//! The whole window on a real node, with a second node that has no window: driven by
-//! what a screen reader sees.
+//! Integration tests of the whole app on a real node, with a headless second node, driven through
+//! the accessibility tree.
 #![forbid(unsafe_code)]
 
 mod likes;

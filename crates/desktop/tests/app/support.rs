@@ -1,4 +1,4 @@
-//! A window without a screen, and somebody to talk with.
+//! A headless test window, and a peer to talk to.
 
 use std::fs;
 use std::path::Path;
@@ -16,33 +16,33 @@ use tortalk_desktop::backend::Tell;
 use tortalk_desktop::state::{Action, News, Unsent};
 use tortalk_node::control::protocol::{Request, Response};
 
-/// Long enough for a machine with much else to do.
+/// Timeout for waits; long enough for a busy host.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// Between two looks at the window.
+/// Polling interval.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
-/// Nothing leaves loopback, and nobody is found who was not named.
+/// Settings that restrict a node to loopback and to explicitly named peers.
 const ALONE: &str = "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 
-/// Writes the settings of a profile that need not be there yet; it dials `peer`.
+/// Writes the settings of a profile, which need not exist yet, so that it dials `peer`.
 pub(crate) fn settings(dir: &Path, peer: Option<u16>) {
     fs::create_dir_all(dir).expect("a folder");
     let peers = peer.map(|port| format!("peers = [\"127.0.0.1:{port}\"]\n")).unwrap_or_default();
     fs::write(dir.join("settings.toml"), format!("{ALONE}{peers}")).expect("a file");
 }
 
-/// A window; its node ends with it.
+/// A test window. Its node stops with it.
 pub(crate) struct Window(Harness<'static, Option<App>>, Tell);
 
 impl Window {
-    /// Opens a window on a profile that need not be there.
+    /// Opens a window on a profile, which need not exist.
     pub(crate) fn open(home: &Path, profile: &str) -> Self {
         let options = Options {
             profile: Some(home.join(profile)),
             folder: Some(home.to_owned()),
             ..Options::default()
         };
-        // The tests read English, whatever the machine speaks.
+        // The tests expect English, whatever the host's locale.
         fs::write(home.join("window.toml"), "language = \"en\"\n").expect("a file");
         let told = Tell::new();
         let tell = told.0.clone();
@@ -61,7 +61,7 @@ impl Window {
         Self(builder.build_ui_state(frame, None), tell)
     }
 
-    /// Lets frames go by until something is so.
+    /// Runs frames until a condition is true.
     #[track_caller]
     pub(crate) fn until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {
         let began = Instant::now();
@@ -75,13 +75,13 @@ impl Window {
         }
     }
 
-    /// Everything that a screen reader can say.
+    /// Returns all accessible names.
     fn labels(&self) -> Vec<String> {
         let all = self.0.root().children_recursive();
         all.map(|node| said(&node)).filter(|label| !label.is_empty()).collect()
     }
 
-    /// Whether a text is in view, alone or in a longer one.
+    /// True if a text is visible, alone or within a longer one.
     pub(crate) fn shows(&self, text: &str) -> bool {
         self.named(text).is_some()
     }
@@ -92,11 +92,11 @@ impl Window {
         self.until(text, |window| window.shows(text));
     }
 
-    /// Waits for something of this name and clicks on it.
+    /// Waits for a widget with this name and clicks it.
     #[track_caller]
     pub(crate) fn click(&mut self, name: &str) {
         self.until(name, |window| window.named(name).is_some());
-        // What has just opened takes its place first.
+        // Let a widget that has just appeared settle in position.
         self.0.run_steps(4);
         self.named(name).expect("it was there just now").click();
         self.0.step();
@@ -119,40 +119,40 @@ impl Window {
         self.0.run_steps(4);
     }
 
-    /// What the window knows.
+    /// Returns the app.
     pub(crate) fn app(&self) -> &App {
         self.0.state().as_ref().expect("it came with the first frame")
     }
 
-    /// Sends once more what could not be sent.
+    /// Retries an unsent message.
     pub(crate) fn again(&mut self, unsent: Unsent) {
         let text = unsent.text.clone();
         self.act(Action::Again(unsent, text));
     }
 
-    /// Does something without looking for its button.
+    /// Dispatches an action directly, without its button.
     pub(crate) fn act(&mut self, action: Action) {
         let ctx = self.0.ctx.clone();
         self.0.state_mut().as_mut().expect("it is open").act(&ctx, action);
     }
 
-    /// Hears something from the machine around it.
+    /// Injects a backend event.
     pub(crate) fn hear(&mut self, news: News) {
         self.1.news(news);
         self.0.step();
     }
 
-    /// Whether things move on their way.
+    /// True if animations are enabled.
     pub(crate) fn moves(&self) -> bool {
         self.0.ctx.global_style().animation_time > 0.0
     }
 
-    /// Closes the window as its owner would.
+    /// Closes the window as the user would.
     pub(crate) fn close(mut self) {
         self.0.state_mut().take().expect("it was open").close();
     }
 
-    /// What has this name, or else what has it in its name.
+    /// Finds the widget with exactly this name, or else one whose name contains it.
     fn named(&self, name: &str) -> Option<Seen<'_>> {
         let all = || self.0.root().children_recursive();
         all()
@@ -161,14 +161,14 @@ impl Window {
     }
 }
 
-/// What a screen reader says, without the signs that set names apart from sentences.
+/// Returns a widget's accessible name without bidi isolation marks.
 fn said(node: &Seen<'_>) -> String {
     let node = node.accesskit_node();
     let text = node.label().or_else(|| node.value()).unwrap_or_default();
     text.replace(['\u{2068}', '\u{2069}'], "")
 }
 
-/// Somebody with a node and no window.
+/// A peer with a node and no window.
 pub(crate) struct Friend {
     runtime: tokio::runtime::Runtime,
     session: Option<Session>,
@@ -176,7 +176,7 @@ pub(crate) struct Friend {
 }
 
 impl Friend {
-    /// Starts their node, which dials `peer`.
+    /// Starts the peer's node, which dials `peer`.
     pub(crate) fn start(home: &Path, name: &str, peer: Option<u16>) -> Self {
         let dir = home.join(name);
         settings(&dir, peer);
@@ -199,20 +199,20 @@ impl Friend {
         Self { runtime, session: Some(session), heard }
     }
 
-    /// Asks their node for something.
+    /// Sends a request to the peer's node.
     #[track_caller]
     pub(crate) fn ask(&self, request: Request) -> Response {
         let session = self.session.as_ref().expect("it runs");
         self.runtime.block_on(session.request(request)).expect("their node does it")
     }
 
-    /// The port at which their node is reached.
+    /// Returns the port that the peer's node listens on.
     pub(crate) fn port(&self) -> u16 {
         let Response::Status(status) = self.ask(Request::Status) else { panic!("no status") };
         status.port
     }
 
-    /// Waits until their node tells something with all of these in it.
+    /// Waits for an event from the peer's node that contains all of these strings.
     #[track_caller]
     pub(crate) fn hears(&self, parts: &[&str]) -> String {
         let until = Instant::now() + PATIENCE;
@@ -230,7 +230,7 @@ impl Friend {
 impl Drop for Friend {
     fn drop(&mut self) {
         if let Some(session) = self.session.take() {
-            // The test has failed or is done; nobody waits for a reason.
+            // The test has already ended, so an error is irrelevant.
             let _ended = self.runtime.block_on(session.close());
         }
     }

@@ -1,4 +1,4 @@
-//! What people are told when something is wrong with their machine or their friends.
+//! Tests for what the user sees when something is wrong with the host or a contact.
 
 use std::fs;
 use std::io::Write as _;
@@ -12,7 +12,7 @@ use tortalk_node::control::protocol::Request;
 
 use crate::support::{Friend, Window, settings};
 
-/// A window of Alice, who has Bob as a contact, and Bob's node.
+/// Returns Alice's window, with Bob as a contact, and Bob's node.
 fn friends(home: &Path, profile: &str) -> (Window, Friend) {
     let bob = Friend::start(home, "Bob", None);
     settings(&home.join(profile), Some(bob.port()));
@@ -29,8 +29,8 @@ fn friends(home: &Path, profile: &str) -> (Window, Friend) {
     (alice, bob)
 }
 
-/// Makes a profile of Alice, and leaves so many bytes of one of its files; where that is, and
-/// what it has.
+/// Creates Alice's profile and truncates one of its files to `bytes`. Returns the file's path and
+/// contents.
 fn cut_off(home: &Path, file: &str, bytes: usize) -> (PathBuf, Vec<u8>) {
     let dir = home.join("alice");
     settings(&dir, None);
@@ -155,7 +155,7 @@ struct Unmount<'a>(&'a Path);
 
 impl Drop for Unmount<'_> {
     fn drop(&mut self) {
-        // Lazily: the node of a failed test may still be there.
+        // Unmount lazily: the node of a failed test may still be running.
         let _gone = Command::new("umount").arg("-l").arg(self.0).status();
     }
 }

@@ -1,4 +1,4 @@
-//! When a message notifies, and when it counts as read.
+//! Tests for when a message notifies and when it counts as read.
 
 use std::env::consts::ARCH;
 use std::fs;

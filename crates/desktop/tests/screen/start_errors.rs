@@ -1,4 +1,4 @@
-//! What the app says when it cannot open a window.
+//! Tests for the errors shown when the app cannot open a window.
 
 use crate::harness::Desktop;
 

@@ -1,4 +1,4 @@
-//! A window's state as a node would have filled it, with people and messages.
+//! Fixture state with contacts and messages, as a node would have populated it.
 
 use std::collections::BTreeMap;
 
@@ -8,12 +8,12 @@ use tortalk_node::control::protocol::{
     RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
 };
 
-/// A Thursday, 15:59 in UTC.
+/// A Thursday, 15:59 UTC.
 pub(crate) const NOW: u64 = 1_773_331_140_000;
 const MINUTE: u64 = 60_000;
 const DAY: u64 = 24 * 60 * MINUTE;
 
-/// An identity that begins with these digits.
+/// Returns an identity that starts with these digits.
 pub(crate) fn id(digits: &str) -> PersonId {
     PersonId::new(&format!("{digits:0<64}"))
 }
@@ -155,7 +155,7 @@ pub(crate) fn put_near(state: &mut State, people: Vec<NearbyLine>) {
     answer(state, Why::Nearby, Response::Nearby { people });
 }
 
-/// An open profile in which nobody is yet.
+/// Returns an open profile without contacts.
 pub(crate) fn empty() -> State {
     let mut state = State::default();
     state.hear(News::Opened { shared: false });
@@ -171,7 +171,7 @@ pub(crate) const LONG: &str = "12349ac2";
 pub(crate) const LONG_NAME: &str =
     "Aleksandra-Wilhelmina from the bicycle repair café on the corner";
 
-/// The people of the design's pictures.
+/// Returns a profile with the contacts from the design mock-ups.
 pub(crate) fn filled() -> State {
     let mut state = empty();
     let here = |line: ContactLine| ContactLine { linked: true, ..line };

@@ -50,7 +50,7 @@ fn a_profile_that_is_in_use_elsewhere_is_told_of_above_everything() {
 #[test]
 fn people_of_one_name_are_told_apart_by_digits_that_differ() {
     let mut state = filled();
-    // These two begin alike, as keys can be made to.
+    // These two share a prefix, as crafted keys can.
     let people = vec![contact("abcd1111", "Bob"), contact("abcd2222", " BÖB")];
     put_contacts(&mut state, people);
     state.requests.clear();
@@ -160,7 +160,7 @@ fn a_full_disk_is_said_above_everything() {
     assert_eq!(window.state().state.notice, None);
 }
 
-/// Contacts as a busy person has them.
+/// Returns a profile with thousands of contacts.
 fn thousands() -> State {
     let mut state = filled();
     let many = |number: u32| ContactLine {
@@ -178,7 +178,7 @@ fn of_thousands_only_those_in_view_are_laid_out() {
     let mut window = open(thousands());
     let rows = names(&window, "Person ").len();
     assert!((10..=16).contains(&rows), "{rows}");
-    // Who is nearby is at the far end, and one click away.
+    // Nearby peers are at the far end, one click away.
     window.get_by_label("\u{2068}1\u{2069} new person nearby").click();
     window.run_steps(30);
     assert!(says(&window, "Dana, connected"));

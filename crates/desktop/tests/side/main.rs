@@ -1,5 +1,5 @@
-//! The list, Safety, the palette and the settings, used as people use them: by what a
-//! screen reader sees, by clicks and by keys.
+//! UI tests of the sidebar, Safety, the palette and the settings, driven through the accessibility
+//! tree, clicks and keys.
 
 mod filled;
 mod list;

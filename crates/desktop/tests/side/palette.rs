@@ -25,7 +25,7 @@ fn press(window: &mut Window, key: Key) {
 fn somebody_is_found_by_a_few_letters() {
     let mut window = open(filled());
     summon(&mut window);
-    // All in one frame, as from a fast hand.
+    // All in one frame, as from a fast typist.
     window.get_by_label("Search people, commands and settings").type_text("caro");
     press(&mut window, Key::Enter);
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));

@@ -147,7 +147,7 @@ fn who_looks_for_people_and_finds_none_can_trust_the_network_there() {
     let asked = Request::Trust { interface: "wlan0".into(), yes: true };
     click(&mut window, "Trust this network");
     assert_eq!(last(&window), Some(&Order::Ask(asked.clone(), Why::Ways)));
-    // On the page that answers the question, too.
+    // The diagnostics page offers it too.
     window.state_mut().orders.clear();
     click(&mut window, "Network diagnostics");
     window.state_mut().state.hear(News::Examined(vec![crate::filled::finding(
@@ -180,7 +180,7 @@ fn a_node_of_an_earlier_version_is_told_in_its_own_words() {
     let orders = state.hear(News::Answer(Why::Turned(true), Err(refused())));
     let set = Request::Set { key: "server.safety_mode".into(), value: true.into() };
     assert_eq!(orders, [Order::Ask(set, Why::Settings)]);
-    // It holds there with the next start.
+    // On that node it applies from the next start.
     put_settings(&mut state, SettingsLine { safety_mode: true, restart: true, ..settings() });
     state.hear(News::Answer(Why::Safety, Err(refused())));
     let mut window = open(state);
@@ -263,7 +263,7 @@ fn bridges_are_pasted_and_removed() {
     let mut state = filled();
     put_settings(&mut state, SettingsLine { bridges: vec![LINE.into()], ..settings() });
     state.act(Action::Go(Page::Safety));
-    // High enough for all of it.
+    // Tall enough to show everything.
     let mut window = sized(state, eframe::egui::vec2(1280.0, 2000.0));
     type_into(&mut window, "Bridges", "a bridge?");
     click(&mut window, "Add");

@@ -16,7 +16,7 @@ use crate::view::{Window, click, open, says, sized, type_into};
 
 fn settings(mut state: State) -> Window {
     state.act(Action::Go(Page::Settings));
-    // High enough for all of it.
+    // Tall enough to show everything.
     sized(state, vec2(1280.0, 3000.0))
 }
 
@@ -82,7 +82,7 @@ fn what_is_wrong_with_a_relay_is_said_at_its_field() {
     let field = window.get_by_label("Relay address").rect();
     assert!(wrong.top() > field.top() && wrong.top() < field.bottom() + 40.0);
 
-    // It is live.
+    // The status updates live.
     let mut status = filled::status();
     let url = status.relays[0].url.clone();
     let (state, reason) = (RelayState::OtherKey, None);
@@ -172,7 +172,7 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     window.state_mut().state.hear(News::Done(About::Page));
     recovery(&mut window, true);
     assert!(!says(&window, CODE));
-    // Another one is made by who has read what it means.
+    // Replacing the code requires reading the warning first.
     let orders = window.state().orders.len();
     click(&mut window, "Replace…");
     assert!(says(&window, "will not accept a new one"));
@@ -186,7 +186,7 @@ fn whoever_was_robbed_types_the_code_and_is_told_what_is_wrong_with_it() {
     let mut window = settings(filled());
     recovery(&mut window, true);
     let code = Code::from_bytes([7; 16]).to_text().to_string();
-    // Of the two forms the first is for who was robbed.
+    // The first of the two forms is for a stolen key.
     window.get_all_by_label("Recover…").next().expect("a button").click();
     window.run();
     assert!(says(&window, "reject the old one"));
@@ -234,7 +234,7 @@ fn port_interfaces_and_addresses_are_under_more() {
     window.run();
     type_into(&mut window, "Port", "80");
     assert!(says(&window, "Enter a port from 1024 to 65535"));
-    // In one frame, as from a fast hand.
+    // In one frame, as from a fast typist.
     window.event(eframe::egui::Event::Text("80".into()));
     window.key_press(Key::Enter);
     window.run();

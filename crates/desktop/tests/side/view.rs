@@ -1,4 +1,4 @@
-//! A window over a [`State`] without a node: what it asks of one is kept for the test.
+//! A test window over a [`State`] without a node. Its requests are recorded for the test.
 
 use eframe::egui::accesskit::Role;
 use eframe::egui::{Context, Event, Ui, Vec2, vec2};
@@ -11,12 +11,12 @@ use tortalk_desktop::words::Words;
 
 use crate::filled::NOW;
 
-/// What a test looks at.
+/// The state that a test inspects.
 pub(crate) struct View {
     pub(crate) state: State,
-    /// What the person did.
+    /// The user's actions.
     pub(crate) did: Vec<Action>,
-    /// What follows from it.
+    /// The resulting effects.
     pub(crate) orders: Vec<Order>,
     words: Words,
     memory: Memory,
@@ -36,12 +36,12 @@ impl View {
 
 pub(crate) type Window = Harness<'static, View>;
 
-/// A window of the usual size.
+/// Opens a window of the default size.
 pub(crate) fn open(state: State) -> Window {
     sized(state, vec2(1280.0, 860.0))
 }
 
-/// The same in another language.
+/// Opens a window of the default size in another language.
 pub(crate) fn open_in(language: &str, state: State) -> Window {
     show(state, vec2(1280.0, 860.0), language)
 }
@@ -66,11 +66,11 @@ fn show(state: State, size: Vec2, language: &str) -> Window {
     window
 }
 
-/// Clicks on what has exactly this name.
+/// Clicks the widget with exactly this name.
 pub(crate) fn click(window: &mut Window, name: &str) {
     let exactly = By::new().predicate(|node| said(node).as_deref() == Some(name));
     let all: Vec<_> = window.get_all(exactly).collect();
-    // What is pressed comes before words beside it that say the same.
+    // Prefer a control to a label with the same text.
     let pressed = all.iter().find(|node| node.accesskit_node().role() != Role::Label);
     pressed.unwrap_or(&all[0]).click();
     window.run();
@@ -88,21 +88,21 @@ pub(crate) fn type_into(window: &mut Window, name: &str, text: &str) {
     window.run();
 }
 
-/// The names of everything whose name contains this.
+/// Returns all accessible names that contain `part`.
 pub(crate) fn names(window: &Window, part: &str) -> Vec<String> {
     let root = window.root();
     let all = root.children_recursive().filter_map(|node| said(&node.accesskit_node()));
     all.filter(|name| name.contains(part)).collect()
 }
 
-/// What a screen reader says, without the marks that keep names apart from words.
+/// Returns a widget's accessible name without bidi isolation marks.
 fn said(node: &AccessKitNode<'_>) -> Option<String> {
-    // What a label says is its value.
+    // A label's text is its value.
     let said = node.label().or_else(|| node.value())?;
     Some(said.replace(['\u{2068}', '\u{2069}'], ""))
 }
 
-/// Whether something has this in its name.
+/// True if an accessible name contains `part`.
 pub(crate) fn says(window: &Window, part: &str) -> bool {
     !names(window, part).is_empty()
 }

@@ -1,26 +1,26 @@
-//! How many beacons are read per source and in all.
+//! Per-source and global rate limits for incoming beacons.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::time::{Duration, Instant};
 
-/// Beacons per second that are read from one source address.
+/// Beacons accepted per second from one source address.
 const PER_SOURCE: u32 = 10;
-/// Beacons per second that are read in all.
+/// Beacons accepted per second in total.
 const IN_ALL: u32 = 256;
-/// Sources that are remembered.
+/// Maximum tracked sources.
 const SOURCES_MAX: usize = 256;
-/// The budgets hold for each span of this length.
+/// The length of the rate-limit window.
 const SPAN: Duration = Duration::from_secs(1);
 
-/// Counts beacons in spans of one second.
+/// A fixed-window rate limiter with one-second windows.
 #[derive(Debug, Default)]
 pub(super) struct SourceBudget {
     sources: BTreeMap<IpAddr, Count>,
     all: Count,
 }
 
-/// How many came since a moment.
+/// The number of beacons in the current window.
 #[derive(Debug, Default, Clone, Copy)]
 struct Count {
     since: Option<Instant>,
@@ -45,10 +45,10 @@ impl Count {
 }
 
 impl SourceBudget {
-    /// Whether one more datagram of `source` is read.
+    /// Returns true if another datagram from `source` is within the limits.
     ///
-    /// When more sources than fit are active in one second, new ones wait: to
-    /// forget an active one would hand its budget out again.
+    /// If the table is full of active sources, new ones are rejected, because evicting an active
+    /// source would reset its limit.
     pub(super) fn admit(&mut self, source: IpAddr, now: Instant) -> bool {
         // req: DSC-21
         if !self.all.has_room(IN_ALL, now) {

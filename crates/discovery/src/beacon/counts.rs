@@ -1,4 +1,4 @@
-//! How many beacons went out and came in, for whoever looks for faults.
+//! Beacon counters for diagnostics.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -6,27 +6,27 @@ use std::time::{Duration, Instant};
 
 use super::SocketKey;
 
-/// Sockets that are counted; more than a machine has networks.
+/// Maximum tracked sockets. More than a host has networks.
 const COUNTED_MAX: usize = 256;
 
-/// The beacons of one socket since the node was started.
+/// Beacon counters of one socket since the node started.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BeaconCount {
     /// The interface.
     pub interface: String,
-    /// Whether these are the ones over IPv6.
+    /// True for an IPv6 socket.
     pub over_ipv6: bool,
-    /// Beacons that the system took.
+    /// Beacons that the OS accepted for sending.
     pub sent: u64,
-    /// Beacons that it did not take.
+    /// Sends that failed.
     pub failed: u64,
-    /// Beacons of others.
+    /// Beacons received from other nodes.
     pub heard: u64,
-    /// How long ago the last of these came.
+    /// Time since the last beacon was received.
     pub heard_ago: Option<Duration>,
 }
 
-/// The beacons of all sockets.
+/// Beacon counters of all sockets.
 #[derive(Debug, Default)]
 pub(super) struct Counts(Mutex<BTreeMap<SocketKey, Count>>);
 
@@ -69,7 +69,7 @@ impl Counts {
     fn change(&self, key: &SocketKey, change: impl FnOnce(&mut Count)) {
         let mut counts = self.lock();
         if !counts.contains_key(key) && counts.len() >= COUNTED_MAX {
-            // Networks come and go on a laptop; those of today are counted anew.
+            // A laptop accumulates stale networks. Start over with the current ones.
             counts.clear();
         }
         change(counts.entry(key.clone()).or_default());

@@ -1,8 +1,7 @@
-//! Whether a datagram to the beacons' groups comes back to the machine that
-//! sent it.
+//! Multicast loopback test: checks that a datagram sent to the beacon groups returns to this host.
 //!
-//! The sockets are those of a node, and so are groups and port: whatever filters
-//! beacons on this machine filters these. With a TTL of 0 nothing leaves it.
+//! It uses the same sockets, groups and port as a node, so any local filter on beacons also affects
+//! the probe. With a TTL of 0, nothing leaves the host.
 
 use std::io;
 use std::net::{IpAddr, SocketAddr, UdpSocket};
@@ -14,11 +13,11 @@ use super::{Groups, SocketKey};
 use crate::interfaces::Interface;
 use crate::random;
 
-/// A datagram on its own machine takes microseconds.
+/// The probe timeout. Loopback delivery takes microseconds.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// It is sent again, since the system may drop one.
+/// The retransmission interval, since the OS may drop a datagram.
 const AGAIN_AFTER: Duration = Duration::from_millis(100);
-/// No protobuf message begins with this byte, so this is nobody's beacon.
+/// No protobuf message starts with this byte, so a probe is never a valid beacon.
 const NO_BEACON: u8 = 0;
 
 /// One socket's outcome.
@@ -26,27 +25,26 @@ const NO_BEACON: u8 = 0;
 pub struct Probed {
     /// The interface.
     pub interface: String,
-    /// The own address there.
+    /// The local address on that interface.
     pub ip: IpAddr,
-    /// What came of it.
+    /// The result.
     pub outcome: Outcome,
 }
 
-/// What came of a datagram to a group.
+/// The result of sending a probe to a group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     /// It came back.
     Back,
     /// It was sent and did not come back.
     Lost,
-    /// The system did not take it.
+    /// The OS rejected the send.
     Refused(io::ErrorKind),
     /// The group cannot be joined.
     NoSocket(io::ErrorKind),
 }
 
-/// Sends to the groups on each of `interfaces` and hears what comes back. Takes
-/// a second where something is lost.
+/// Probes the groups on each of `interfaces`. Takes a second if a probe is lost.
 pub async fn probe(interfaces: Vec<Interface>, groups: Groups) -> Vec<Probed> {
     let mut probing = Vec::new();
     for interface in interfaces {

@@ -206,7 +206,7 @@ async fn nodes_on_one_machine_hear_each_other_and_not_themselves() {
             .map(|other| (u16::from(other), instance(other)))
             .collect();
         assert_eq!(heard, others);
-        // One that was sent later arrives later: nothing of its own came between.
+        // Delivery is ordered, so its own beacon would have been reported by now.
         assert!(party.events.try_recv().is_err());
     }
 }
@@ -216,7 +216,7 @@ async fn nodes_on_one_machine_hear_each_other_and_not_themselves() {
 async fn who_is_called_otherwise_says_so_and_knows_their_former_name() {
     let groups = groups(54_609);
     let mut parties = Vec::new();
-    // The third says what the first has said before: a beacon that comes back late.
+    // The third sender uses the first id, simulating a late looped-back beacon.
     for byte in [1, 2, 1] {
         let mut party = Party::start(byte, groups, vec![loopback()]);
         assert_eq!(party.next().await, DiscoveryEvent::AddressUp);
@@ -258,7 +258,7 @@ async fn an_interface_that_comes_is_used_and_one_that_goes_is_left() {
     while alice.sender.send() > 0 {
         tokio::task::yield_now().await;
     }
-    // It came, went and comes again: that is an address that became usable.
+    // An interface that returns counts as a newly usable address.
     alice.interfaces.send_replace(vec![loopback()].into());
     assert_eq!(alice.next().await, DiscoveryEvent::AddressUp);
     bob.sender.send();
@@ -310,7 +310,7 @@ async fn ipv6_beacons_cross_a_link_with_their_scope() {
         let v6 = all.iter().filter(|i| i.name == name && is_link_local_v6(i.ip).is_some());
         v6.cloned().collect()
     };
-    // The two ends of a cable: what is sent into one comes out of the other.
+    // The two ends of a veth pair.
     let (near, far) = (ends("ta0"), ends("ta1"));
     let mut alice = Party::start(1, Groups::PROTOCOL, near.clone());
     let mut bob = Party::start(2, Groups::PROTOCOL, far.clone());
@@ -318,7 +318,7 @@ async fn ipv6_beacons_cross_a_link_with_their_scope() {
     assert_eq!(bob.next().await, DiscoveryEvent::AddressUp);
     let mut alices_address = None;
     while alices_address.is_none() {
-        // An address that is being checked for duplicates cannot send yet.
+        // An address cannot send during duplicate address detection.
         alice.sender.send();
         alices_address = tokio::time::timeout(Duration::from_millis(50), bob.next()).await.ok();
     }

@@ -15,7 +15,7 @@ async fn a_watch_follows_safety_at_once() {
     let is_only_loopback =
         |usable: &Usable| usable.iter().all(|i| i.kind == InterfaceKind::Loopback);
     assert!(usable.borrow().is_strict() && is_only_loopback(&usable.borrow()));
-    // Much less than it takes until the system is asked again.
+    // The timeout is much shorter than the polling interval.
     for on in [false, true] {
         safety.send_replace(on);
         let told = usable.wait_for(|usable| usable.is_strict() == on);

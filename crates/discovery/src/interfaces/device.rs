@@ -1,8 +1,8 @@
-//! Sockets that belong to one interface.
+//! Binds sockets to an interface.
 //!
-//! An untrusted network may have the same addresses as a trusted one, by chance or on
-//! purpose. Then neither routes nor own addresses say on which of them a packet goes or
-//! came, and with Safety on sockets are tied to their interface.
+//! An untrusted network may use the same addresses as a trusted one, by accident or on purpose.
+//! Neither routes nor local addresses then identify a packet's network, so with Safety on sockets
+//! are bound to their interface.
 
 use std::io;
 
@@ -10,19 +10,21 @@ use socket2::SockRef;
 
 use super::Interface;
 
-/// Has a socket send and hear on one interface alone.
+/// Restricts a socket to one interface.
 ///
 /// # Errors
-/// Where the system does not do that, or not for every user, as Linux before 5.7.
+///
+/// If the OS does not support it, or not for unprivileged users, as on Linux before 5.7.
 #[cfg(any(target_os = "linux", target_os = "android"))]
 pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
     socket.bind_device(Some(interface.name.as_bytes()))
 }
 
-/// Has a socket send and hear on one interface alone.
+/// Restricts a socket to one interface.
 ///
 /// # Errors
-/// Of the system.
+///
+/// Any OS error.
 #[cfg(target_vendor = "apple")]
 pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
     let index = std::num::NonZeroU32::new(interface.index);
@@ -33,9 +35,10 @@ pub fn tie(socket: &SockRef<'_>, interface: &Interface) -> io::Result<()> {
     }
 }
 
-/// Nobody is reached directly with Safety on, where a socket cannot be tied.
+/// Unsupported on this platform, so with Safety on no peer is reached directly.
 ///
 /// # Errors
+///
 /// Always.
 #[cfg(not(any(target_os = "linux", target_os = "android", target_vendor = "apple")))]
 pub fn tie(_socket: &SockRef<'_>, _interface: &Interface) -> io::Result<()> {

@@ -68,9 +68,9 @@ fn tunnels_containers_and_bridges_are_left_out_unless_named() {
         assert!(!usual.includes(&virtual_one), "{name}");
         assert!(InterfaceChoice::Named([name.to_owned()].into()).includes(&virtual_one), "{name}");
     }
-    // The flag counts where the name says nothing.
+    // The point-to-point flag decides if the name is not recognised.
     assert!(!usual.includes(&interface("corp", "10.0.0.2", 24, PointToPoint)));
-    // Naming one leaves out all others.
+    // Naming one interface excludes all others.
     let only_lo = InterfaceChoice::Named(["lo".to_owned()].into());
     assert!(!only_lo.includes(&interface("eth0", "10.0.0.2", 24, Network)));
 }

@@ -1,4 +1,4 @@
-//! The messages: what libp2p nodes ask and answer.
+//! mDNS queries and responses in libp2p's format.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::time::Duration;
@@ -10,12 +10,13 @@ use hickory_proto::rr::{Name, RData, Record, RecordType};
 use crate::random;
 
 const SERVICE: &str = "_p2p._udp.local.";
-/// Answers that are read in one message, and addresses behind each; a node has one and a few.
+/// Limits on answers read per message and on addresses per answer. A node sends one answer with a
+/// few addresses.
 const ANSWERS_MAX: usize = 8;
 const ADDRESSES_MAX: usize = 16;
-/// What an address begins with in its record.
+/// The prefix of an address in a TXT record.
 const ADDRESS: &str = "dnsaddr=";
-/// What says that a PeerId is its own hash, and has 32 bytes.
+/// The multihash prefix of a PeerId: identity hash, 32 bytes.
 const PEER_ID_HEAD: [u8; 2] = [0, 32];
 /// The longest TTL in a legacy unicast reply, in seconds (RFC 6762, section 6.7).
 const LEGACY_TTL_MAX: u32 = 10;
@@ -30,7 +31,7 @@ pub(super) fn generate_peer_id() -> String {
 /// The records of this node on one socket. Each socket has its own instance name, so no two
 /// sockets send the same record.
 pub(super) struct Speaker {
-    /// Its own questions come back to it with this.
+    /// The query id, used to recognise our own looped-back queries.
     id: u16,
     service: Name,
     name: Name,
@@ -38,12 +39,12 @@ pub(super) struct Speaker {
     ttl: u32,
 }
 
-/// What somebody has said.
+/// A received message.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Heard {
-    /// Who is there?
+    /// A query for peers.
     Question(Question),
-    /// Where they are.
+    /// A response with peer addresses.
     Answer(Vec<Named>),
 }
 
@@ -54,12 +55,12 @@ pub(super) struct Question {
     query: Query,
 }
 
-/// An address that somebody says to be reached at over TCP.
+/// A TCP address announced by a peer.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Named {
     pub(super) peer: String,
     pub(super) address: SocketAddr,
-    /// How long that holds; not at all any more with zero.
+    /// The announcement's TTL. Zero withdraws it.
     pub(super) ttl: Duration,
 }
 
@@ -76,7 +77,7 @@ impl Speaker {
         }
     }
 
-    /// Asks who is there.
+    /// Encodes a query for peers.
     pub(super) fn question(&self) -> Vec<u8> {
         let mut message = Message::new();
         message.set_id(self.id);
@@ -84,7 +85,7 @@ impl Speaker {
         message.to_vec().expect("a short message")
     }
 
-    /// Says where this node is.
+    /// Encodes a response with this node's addresses.
     pub(super) fn answer(&self, addresses: &[SocketAddr]) -> Vec<u8> {
         self.response(Message::new(), addresses, self.ttl)
     }
@@ -117,7 +118,7 @@ impl Speaker {
         message.to_vec().expect("a short message")
     }
 
-    /// Reads what came. `None` for what is not about this, is no message, or is one's own.
+    /// Decodes a message. Returns `None` if it is malformed, for another service, or our own.
     pub(super) fn hear(&self, bytes: &[u8]) -> Option<Heard> {
         let message = Message::from_vec(bytes).ok()?;
         // RFC 6762, sections 18.3 and 18.11.
@@ -174,7 +175,7 @@ fn name(text: &str) -> Name {
     Name::from_ascii(text).expect("labels of letters, digits and underscores")
 }
 
-/// `dnsaddr=/ip4/…/tcp/…/p2p/…`, or the same with `ip6`.
+/// Parses `dnsaddr=/ip4/…/tcp/…/p2p/…`, or the same with `ip6`.
 fn parse(text: &[u8]) -> Option<(&str, SocketAddr)> {
     let address = str::from_utf8(text).ok()?.strip_prefix(ADDRESS)?;
     let mut parts = address.split('/');
@@ -214,7 +215,7 @@ mod tests {
         data_encoding::HEXLOWER.decode(hex.as_bytes()).expect("hexadecimal digits")
     }
 
-    /// As libp2p-mdns 0.48 sends them, by which the first released nodes speak.
+    /// The messages are those of libp2p-mdns 0.48, which the first releases use.
     #[test]
     fn nodes_that_use_libp2p_are_understood() {
         let speaker = Speaker { id: 1, ..speaker() };

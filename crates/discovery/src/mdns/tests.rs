@@ -33,7 +33,7 @@ fn only_what_can_be_dialled_on_the_lan_is_reported() {
     let v4 = |text| read("192.168.1.7:5353", text);
     assert_eq!(v4("192.168.1.7:4000").as_deref(), Some("192.168.1.7:4000"));
     assert_eq!(read("[fe80::9%2]:5353", "[fe80::9]:4000").as_deref(), Some("[fe80::9%2]:4000"));
-    // Nobody is sent to somebody else.
+    // A responder cannot redirect us to another host.
     assert_eq!(v4("192.168.1.8:4000").as_deref(), Some("192.168.1.7:4000"));
     for no in ["8.8.8.8:4000", "192.168.1.7:1023", "[2001:db8::1]:4000"] {
         assert_eq!(v4(no), None, "{no}");
@@ -79,8 +79,7 @@ async fn next(events: &mut mpsc::Receiver<DiscoveryEvent>) -> DiscoveryEvent {
         .expect("a running driver")
 }
 
-/// A node that uses libp2p's own mDNS, as the first released ones do. Returns the ports that it
-/// finds.
+/// Starts a node that uses libp2p's mDNS, as the first releases do. Returns the ports it discovers.
 fn with_libp2p(tcp_port: u16) -> mpsc::Receiver<u16> {
     use libp2p_core::Multiaddr;
     use libp2p_core::multiaddr::Protocol;
@@ -150,13 +149,13 @@ async fn nodes_find_each_other_and_stop_at_once() {
     assert_eq!(port(next(&mut alice_events).await), 4002);
     assert_eq!(port(next(&mut bob_events).await), 4001);
 
-    // Carol comes after Bob has gone, and hears of Alice only.
+    // Carol starts after Bob has stopped, and discovers only Alice.
     drop(bob);
     while bob_events.recv().await.is_some() {}
     let (_carol, mut carol_events) = start(4003);
     assert_eq!(port(next(&mut carol_events).await), 4001);
 
-    // Alice starts again: that is somebody new at an old address.
+    // Alice restarts, which makes her a new peer at a known address.
     drop(alice);
     while carol_events.try_recv().is_ok() {}
     let (_alice, _alice_events) = start(4001);

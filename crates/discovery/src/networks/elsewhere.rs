@@ -1,7 +1,7 @@
-//! Systems that are not asked for their gateways.
+//! Fallback for platforms on which gateways are not queried.
 //!
-//! There every network is known by its prefixes alone, and trusted for as long as its
-//! interface stays up.
+//! Networks are identified only by their prefixes, and stay trusted only while their interface is
+//! up.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -9,7 +9,7 @@ use std::sync::Once;
 
 use super::Attached;
 
-/// What the system says of the networks on these interfaces.
+/// Returns the network state of these interfaces.
 pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached>> {
     static SAID: Once = Once::new();
     SAID.call_once(|| {
@@ -21,7 +21,7 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
     Ok(indices.iter().map(|&index| (index, Attached::default())).collect())
 }
 
-/// Nothing tells of changes here.
+/// This platform has no change notifications.
 #[derive(Debug)]
 pub(crate) enum Changes {}
 

@@ -1,8 +1,7 @@
-//! What the Linux kernel knows of the networks that interfaces are on, by netlink
-//! (`man 7 rtnetlink`).
+//! Reads network state from the Linux kernel over netlink (`man 7 rtnetlink`).
 //!
-//! It is only asked: nothing of this sends a packet. The few fields that matter are read
-//! here and all others passed over, whatever later kernels put into them.
+//! These are read-only queries that send no packets. Only the relevant fields are parsed. All
+//! others, including those added by later kernels, are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -21,21 +20,21 @@ use tortalk_settings::LinkAddress;
 
 use super::{Attached, Gateway};
 
-/// The kernel answers at once or not at all.
+/// The kernel replies immediately or not at all.
 const PATIENCE: Duration = Duration::from_secs(1);
-/// A list that changes while it is read is read again, so often.
+/// Maximum attempts at a dump that is interrupted by concurrent changes.
 const TRIES: usize = 5;
-/// Longer than any datagram of the kernel.
+/// Larger than any netlink datagram.
 const DATAGRAM_BYTES: usize = 64 * 1024;
 
-/// Something that the kernel keeps a list of.
+/// A kernel table that can be dumped.
 #[derive(Debug, Clone, Copy)]
 struct List {
-    /// The kind of message that asks for it.
+    /// The message type of the request.
     question: u16,
-    /// The kind that each entry comes in.
+    /// The message type of each entry.
     answer: u16,
-    /// Bytes of an entry before its attributes.
+    /// The size of an entry's fixed header, before its attributes.
     fixed: usize,
 }
 
@@ -43,17 +42,17 @@ const LINKS: List = List { question: 18, answer: 16, fixed: 16 };
 const ROUTES: List = List { question: 26, answer: 24, fixed: 12 };
 const NEIGHBOURS: List = List { question: 30, answer: 28, fixed: 12 };
 
-// Other kinds of messages.
+// Control message types.
 const ERROR: u16 = 2;
 const DONE: u16 = 3;
-// Flags of messages.
+// Message flags.
 const REQUEST: u16 = 0x1;
 const INTERRUPTED: u16 = 0x10;
 const ALL: u16 = 0x300;
-/// Bytes of a message before its entry.
+/// The size of the netlink message header.
 const HEADER_BYTES: usize = 16;
 
-/// Kinds of attributes; each list has its own.
+/// Attribute types. Each table has its own numbering.
 mod attribute {
     pub(super) const LINK_DOWNS: u16 = 48;
     pub(super) const ROUTE_INTERFACE: u16 = 4;
@@ -69,17 +68,17 @@ mod attribute {
 const WITHOUT_ADDRESSES: u32 = 0x80;
 const FAMILY_V4: u8 = 2;
 const FAMILY_V6: u8 = 10;
-/// The table of this machine's own addresses.
+/// The routing table of local addresses.
 const TABLE_LOCAL: u8 = 255;
-/// A route that leads somewhere.
+/// The type of a unicast route.
 const UNICAST: u8 = 1;
 
-/// What is told of: interfaces, neighbours, addresses and routes of both families, a bit each.
+/// Bitmask of subscribed groups: links, neighbours, and addresses and routes of both families.
 const TOLD_OF: u32 = 0b101_0101_0101;
-/// How many messages are passed over before the kernel is asked.
+/// Maximum notifications drained before the kernel is queried.
 const TOLD_MAX: usize = 1024;
 
-/// What the kernel says of the networks on these interfaces.
+/// Returns the kernel's network state for these interfaces.
 pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached>> {
     let mut attached = BTreeMap::new();
     let mut with_addresses = BTreeSet::new();
@@ -113,13 +112,13 @@ pub(crate) fn look(indices: &BTreeSet<u32>) -> io::Result<BTreeMap<u32, Attached
     Ok(attached)
 }
 
-/// The number of an interface, its flags, and how often it has gone down.
+/// Parses an interface's index, flags and carrier-down count.
 fn link(entry: &[u8]) -> Option<(u32, u32, Option<u32>)> {
     let downs = attributes(entry, LINKS.fixed).find(|(kind, _)| *kind == attribute::LINK_DOWNS);
     Some((number(entry, 4)?, number(entry, 8)?, downs.and_then(|(_, value)| number(value, 0))))
 }
 
-/// A neighbour whose link-layer address is known: the kernel leaves out those that are not.
+/// Parses a neighbour with a known link-layer address. The kernel omits unknown addresses.
 fn neighbour(entry: &[u8]) -> Option<(u32, IpAddr, LinkAddress)> {
     let (mut ip, mut address) = (None, None);
     for (kind, value) in attributes(entry, NEIGHBOURS.fixed) {
@@ -132,7 +131,7 @@ fn neighbour(entry: &[u8]) -> Option<(u32, IpAddr, LinkAddress)> {
     Some((number(entry, 4)?, ip?, address?))
 }
 
-/// A default route. The least is the one that counts: IPv4 before IPv6, then by metric.
+/// A default route. The smallest is preferred: IPv4 before IPv6, then by metric.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Route {
     is_v6: bool,
@@ -140,8 +139,8 @@ struct Route {
     gateway: IpAddr,
 }
 
-/// The default routes of one entry, by interface: more than one where they share the load.
-/// None without a gateway.
+/// Parses the default routes of one entry, by interface. A multipath route yields several, and a
+/// route without a gateway none.
 fn default_routes(entry: &[u8]) -> Vec<(u32, Route)> {
     let is_v6 = match entry {
         [FAMILY_V4, 0, _, _, table, _, _, UNICAST, ..] if *table != TABLE_LOCAL => false,
@@ -173,14 +172,14 @@ impl Hop {
     fn take(&mut self, kind: u16, value: &[u8]) {
         match kind {
             attribute::ROUTE_GATEWAY => self.gateway = ip_of(value),
-            // Its family stands before it.
+            // The address family precedes the address.
             attribute::ROUTE_VIA => self.gateway = value.get(2..).and_then(ip_of),
             _ => {}
         }
     }
 }
 
-/// The gateways of a route that has several.
+/// Parses the next hops of a multipath route.
 fn several(mut rest: &[u8]) -> Vec<Hop> {
     const BYTES: usize = 8;
     let mut hops = Vec::new();
@@ -193,10 +192,10 @@ fn several(mut rest: &[u8]) -> Vec<Hop> {
     hops
 }
 
-/// The attributes behind the first bytes of a content.
+/// Iterates over the attributes that start at offset `from`.
 fn attributes(content: &[u8], from: usize) -> impl Iterator<Item = (u16, &[u8])> {
     const BYTES: usize = 4;
-    /// Two bits of the kind say how the value is written.
+    /// The top two bits of the type are encoding flags.
     const KIND: u16 = 0x3fff;
     let mut rest = content.get(from..).unwrap_or_default();
     std::iter::from_fn(move || {
@@ -206,8 +205,8 @@ fn attributes(content: &[u8], from: usize) -> impl Iterator<Item = (u16, &[u8])>
     })
 }
 
-/// Cuts off the first of some pieces that say how long they are, at least `least`, and that
-/// begin at every fourth byte.
+/// Splits off the first of a sequence of length-prefixed, 4-byte-aligned records, each at least
+/// `least` bytes long.
 fn split(
     bytes: &[u8],
     least: usize,
@@ -233,7 +232,7 @@ fn ip_of(bytes: &[u8]) -> Option<IpAddr> {
     <[u8; 16]>::try_from(bytes).ok().map(|v6| Ipv6Addr::from(v6).into())
 }
 
-/// Asks for a list, until it does not change while it is read.
+/// Dumps a table, retrying if it changes during the dump.
 fn all<T, Read: IntoIterator<Item = T>>(
     list: List,
     read: impl Fn(&[u8]) -> Read,
@@ -251,7 +250,7 @@ fn once<T, Read: IntoIterator<Item = T>>(
     list: List,
     read: impl Fn(&[u8]) -> Read,
 ) -> io::Result<Vec<T>> {
-    // An entry of zeros: of all families, without a filter.
+    // A zeroed entry means all families and no filter.
     let mut request = vec![0; HEADER_BYTES + list.fixed];
     let length = u32::try_from(request.len()).map_err(io::Error::other)?;
     request[..4].copy_from_slice(&length.to_ne_bytes());
@@ -281,11 +280,11 @@ fn once<T, Read: IntoIterator<Item = T>>(
 }
 
 fn open(flags: SocketFlags) -> io::Result<OwnedFd> {
-    // The protocol of number 0 is that of routes.
+    // Protocol 0 is `NETLINK_ROUTE`.
     Ok(socket_with(AddressFamily::NETLINK, SocketType::RAW, flags, None)?)
 }
 
-/// What the kernel tells when something changes.
+/// A subscription to the kernel's change notifications.
 #[derive(Debug)]
 pub(crate) struct Changes(AsyncFd<OwnedFd>);
 
@@ -299,19 +298,19 @@ impl Changes {
         Ok(Self(AsyncFd::new(kernel)?))
     }
 
-    /// Returns when something has changed, whatever it is.
+    /// Waits for any change.
     pub(crate) async fn next(&mut self) -> io::Result<()> {
         let mut ready = self.0.readable().await?;
         for _ in 0..TOLD_MAX {
-            // Cut off: what it says is asked for.
+            // Truncate the message. The state is queried separately.
             let told = ready.try_io(|kernel| {
                 let (_, _length) = recv(kernel, &mut [0; HEADER_BYTES][..], RecvFlags::empty())?;
                 Ok(())
             });
             match told {
-                // All was read.
+                // The socket is drained.
                 Err(_would_block) => return Ok(()),
-                // More was told than the socket holds: that is a change too.
+                // A receive buffer overflow also indicates a change.
                 Ok(Err(error)) if error.raw_os_error() == Some(Errno::NOBUFS.raw_os_error()) => {}
                 Ok(told) => told?,
             }

@@ -1,24 +1,23 @@
-//! When this machine is on other networks altogether.
+//! Detects when the host has moved to entirely different networks.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use super::Identity;
 
-/// What was seen of the network on one interface.
+/// The observed network attachment of one interface.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Place {
     pub(super) identity: Option<Identity>,
-    /// The machine's own addresses there.
+    /// The host's addresses on that network.
     pub(super) ips: BTreeSet<IpAddr>,
-    /// How often the interface has gone down, where the system counts that.
+    /// The number of times the interface has gone down, if the OS counts it.
     pub(super) downs: Option<u32>,
 }
 
 impl Place {
-    /// Whether it is on the same network still, as far as one can tell. Where the gateway is
-    /// not known, or there is none for now, who kept an address without having been cut off did
-    /// not leave.
+    /// Returns true if the interface appears to be on the same network. If the gateway is unknown
+    /// or absent, that means it kept an address and did not go down.
     fn is_still(&self, now: &Self) -> bool {
         match (&self.identity, &now.identity) {
             (Some(Identity::Gateway(before)), Some(Identity::Gateway(now))) => before == now,
@@ -28,20 +27,20 @@ impl Place {
     }
 }
 
-/// The networks that the machine was on when it was last looked, by the number of the interface.
+/// The host's networks at the last scan, by interface index.
 #[derive(Debug, Default)]
 pub(super) struct Moves(BTreeMap<u32, Place>);
 
 impl Moves {
-    /// Takes where the machine is now. Returns whether it was on networks before, and none of
-    /// them is there any more.
+    /// Records the current networks. Returns true if the host was on some networks before and has
+    /// left all of them.
     // req: DSC-40
     pub(super) fn see(&mut self, mut now: BTreeMap<u32, Place>) -> bool {
         let mut stays = false;
         for (index, before) in &self.0 {
             let Some(now) = now.get_mut(index).filter(|now| before.is_still(now)) else { continue };
             stays = true;
-            // What is known of it holds until something else is.
+            // Keep the previous identity until a gateway is known.
             if !matches!(now.identity, Some(Identity::Gateway(_))) {
                 now.identity.clone_from(&before.identity);
             }

@@ -12,7 +12,7 @@ fn interface(name: &str, index: u32, ip: &str, prefix_len: u8) -> Interface {
     Interface { name: name.to_owned(), index, ip, prefix_len, kind }
 }
 
-/// Wi-Fi and a cable on the same network.
+/// Wi-Fi and Ethernet on the same network.
 fn chosen() -> Vec<Interface> {
     vec![
         interface("lo", 1, "127.0.0.1", 8),
@@ -31,13 +31,13 @@ fn attached(wlan0: Gateway, eth0: Gateway) -> Option<BTreeMap<u32, Attached>> {
     Some([(WLAN0, attached(wlan0)), (ETH0, attached(eth0))].into())
 }
 
-/// Safety is on, and this is trusted.
+/// Creates the state with Safety on and these networks trusted.
 fn networks(trusted: &[&str]) -> Networks {
     let trusted: Vec<_> = trusted.iter().map(|text| text.parse().expect("a network")).collect();
     Networks::new(true, &trusted)
 }
 
-/// The names of the interfaces that may be used, but loopback.
+/// Returns the names of the usable interfaces, except loopback.
 fn used(networks: &Networks) -> Vec<String> {
     let usable = networks.usable();
     let usable = usable.borrow();
@@ -101,7 +101,7 @@ fn a_network_without_a_gateway_is_trusted_until_its_interface_goes_down() {
     trust();
     let identity = networks.list().borrow()[0].identity.as_ref().map(ToString::to_string);
     assert_eq!(identity.as_deref(), Some("192.168.1.0/24, fe80::/64"));
-    // The system did not answer once: that is no reason to forget it.
+    // One failed OS query does not revoke the trust.
     networks.see(None, None);
     networks.see(None, quiet());
     assert_eq!(used(&networks), ["wlan0"]);

@@ -42,7 +42,7 @@ fn chats_are_the_newest_message_with_each_person() {
     assert_eq!(chats[0].last.text.as_deref(), Some("second"));
     assert_eq!(chats[0].last.state.as_deref(), Some("waiting for key"));
     assert_eq!(chats[1].last.text.as_ref().map(String::len), Some(200), "the beginning");
-    // Who is a contact no more is still somebody with whom something was said.
+    // A removed contact keeps their conversation.
     bench.ask(Request::Remove { who: "p8".into() }).unwrap();
     let chats = bench.chats();
     assert_eq!(chats[1].last.name, people[1][..16]);
@@ -73,7 +73,7 @@ fn a_history_goes_forward_from_a_row() {
     assert_eq!(texts(&between), ["number 3"]);
 }
 
-/// A text of the seventh person's, written so many hours ago.
+/// Builds a text from contact 7, written `hours` ago.
 fn came_late(counter: u64, text: &str, hours: u64) -> Write {
     let received_at = START;
     Write::PutIncoming(Box::new(IncomingMessage {

@@ -1,4 +1,4 @@
-//! Keys that change while an engine runs.
+//! Key rotation and expiry while an engine runs.
 
 use std::path::Path;
 use std::sync::Weak;
@@ -19,7 +19,7 @@ use super::*;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
-/// A text of the person whom [`Bench::add`] adds under this number.
+/// Seals a text from the contact that [`Bench::add`] adds with this number.
 fn envelope(from: u8, to: &Keyring, key: &SealingPublic, text: &str) -> EnvelopeBytes {
     let draft = Draft {
         audience: to.identity.public(),
@@ -38,7 +38,7 @@ fn envelope(from: u8, to: &Keyring, key: &SealingPublic, text: &str) -> Envelope
     EnvelopeBytes::from(&sealed.envelope)
 }
 
-/// What a link was to send; it was not to end.
+/// Returns the frames queued for a link, asserting that it was not closed.
 fn sent(orders: &mpsc::Receiver<LinkAction>) -> Vec<Frame> {
     let orders = std::iter::from_fn(|| orders.try_recv().ok());
     let frames = orders.map(|order| match order {
@@ -49,7 +49,7 @@ fn sent(orders: &mpsc::Receiver<LinkAction>) -> Vec<Frame> {
 }
 
 impl Bench {
-    /// What a peer is told about an envelope that it hands over.
+    /// Hands an envelope over from a peer and returns the response.
     fn hand_over(
         &mut self,
         link: u64,
@@ -69,7 +69,7 @@ impl Bench {
         ack.expect("an answer")
     }
 
-    /// The person of this seed shows an intro card with these items.
+    /// Presents an intro card with these items from the peer with this seed.
     fn shows(&mut self, link: u64, seed: u8, items: &Items) {
         let device_id = DeviceId::from_bytes([2; 8]);
         let wall = START.0;
@@ -100,8 +100,7 @@ impl Bench {
         self.engine.batch(Some(frames)).unwrap();
     }
 
-    /// Lets the running time go by that the oldest key's seed has left, but for a
-    /// millisecond.
+    /// Advances the uptime to one millisecond before the oldest seed is erased.
     fn run_out_the_time(&mut self) {
         let wall = START;
         let until = SEALING_SEED_DUE - Duration::from_millis(1);
@@ -119,7 +118,7 @@ impl Bench {
         assert!(erased.is_nothing() && erased.trouble.is_none(), "{erased:?}");
     }
 
-    /// The engine looks at its keys as it does each minute.
+    /// Runs the engine's periodic key check.
     fn minute(&mut self) {
         self.engine.key_looks.next = self.engine.driver.now.mono;
         self.engine.look_after_keys().unwrap();
@@ -130,7 +129,7 @@ fn key_ids(keyring: &Keyring) -> Vec<KeyId> {
     keyring.sealing.iter().map(|key| key.secret.key_id()).collect()
 }
 
-/// What a seed's file holds under the profile's key.
+/// Returns the ciphertext in a seed's file.
 fn sealed_form(dir: &Path, key_id: KeyId) -> Vec<u8> {
     let path = dir.join("keys").join(format!("sealing-{key_id}.seed"));
     std::fs::read(path).unwrap()[10..].to_vec()
@@ -148,7 +147,7 @@ fn an_erased_seed_is_nowhere_in_the_profile_and_what_was_sealed_to_it_stays_clos
     let (seed, key_id) = (*old.secret.seed(), old.secret.key_id());
     let sealed = sealed_form(&dir, key_id);
 
-    // Work, before and after the seed is gone, so that everything is written.
+    // Do some work before and after the seed is erased, so that every file is written.
     let peer = bench.add(7);
     let orders = bench.link_up(1, peer);
     let [early, late] =
@@ -221,7 +220,7 @@ fn a_machine_that_is_built_anew_has_the_keys_that_changed_meanwhile() {
     assert_eq!(card.contact_mailbox(), Some(bench.engine.core.keyring.contact_mailbox.public()));
 }
 
-/// Whoever has a contact's stolen key knows the secrets for contacts.
+/// The holder of a contact's stolen key knows the contact secrets.
 // req: REQ-46
 #[test]
 fn contacts_get_other_secrets_when_one_of_them_has_another_identity() {
@@ -244,7 +243,7 @@ fn contacts_get_other_secrets_when_one_of_them_has_another_identity() {
         let told = bench.told();
         assert!(told.iter().any(|event| matches!(event, NodeEvent::ContactMoved { .. })));
         bench.engine.look_after_keys().unwrap();
-        // Once a day is enough.
+        // Renewal happens at most once a day.
         assert_eq!(mailbox(&bench) != known, contact == 7);
     }
 }

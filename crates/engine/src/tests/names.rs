@@ -1,4 +1,4 @@
-//! Names that several people have, and whom they mean.
+//! Name collisions and their resolution.
 
 use tortalk_api::protocol::ContactLine;
 use tortalk_mesh::Write;
@@ -30,7 +30,7 @@ fn a_taken_name_gets_a_number_and_the_answer_and_an_event_say_so() {
     let (name, wanted) = ("P7 (2)".to_owned(), "P7".to_owned());
     let said = NodeEvent::NameTaken { identity: other.clone(), name, wanted };
     assert!(bench.told().contains(&said));
-    // It is said once, and both are found.
+    // The collision is reported once, and both names resolve.
     let contact = bench.contact(of("p7 (2)")).unwrap();
     assert_eq!((contact.identity, contact.wanted_name), (other, None));
     assert_eq!(bench.contact(of("p7")).unwrap().identity, bob);

@@ -1,4 +1,4 @@
-//! The rules of a card, in the order in which spec/identity.md has them.
+//! Card validation, in the order given in spec/identity.md.
 
 use tortalk_model::hash::label::SIGN_CARD;
 use tortalk_model::limits::SEALING_KEY_LIFE;
@@ -7,7 +7,7 @@ use super::layout::Fields;
 use super::{CardError, CardKind, MailboxKind};
 use crate::{IdentitySecret, Signature, crypto, mailbox_owner, name};
 
-/// The identity's signature over everything before it.
+/// Computes the identity's signature over all preceding card bytes.
 pub(super) fn sign(identity: &IdentitySecret, signed: &[u8]) -> Signature {
     identity.sign(SIGN_CARD, signed)
 }

@@ -1,4 +1,4 @@
-//! What can be wrong with a card.
+//! Card errors.
 
 use tortalk_model::bytes::LayoutError;
 
@@ -6,20 +6,20 @@ use crate::name::NameError;
 use crate::relay::RelayError;
 use crate::{KeyError, SignatureError};
 
-/// Why bytes are not a valid card, or a draft makes none.
+/// Error from parsing a card or signing a draft.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CardError {
     /// More than 8,128 bytes (IDN-27).
     #[error("the card is too long ({0} bytes)")]
     TooLong(usize),
-    /// The bytes are not the layout.
+    /// The bytes do not match the layout.
     #[error("malformed card: {0}")]
     Layout(#[from] LayoutError),
-    /// A layout number that this version does not know (IDN-28).
+    /// The layout number is unknown to this version (IDN-28).
     #[error("unknown card layout {0}")]
     UnknownLayout(u8),
-    /// A kind of card that this version does not know (IDN-29).
+    /// The card kind is unknown to this version (IDN-29).
     #[error("unknown card kind {0}")]
     UnknownKind(u8),
     /// No sealing key (IDN-30).
@@ -28,24 +28,24 @@ pub enum CardError {
     /// No mailbox (IDN-31).
     #[error("the card has no mailbox")]
     NoMailbox,
-    /// A kind of mailbox that this version does not know (IDN-32).
+    /// A mailbox kind is unknown to this version (IDN-32).
     #[error("unknown mailbox kind {0}")]
     UnknownMailboxKind(u8),
     /// An onion flag other than 0 and 1 (IDN-33).
     #[error("onion flag {0} is neither 0 nor 1")]
     UnknownOnionFlag(u8),
-    /// A relay's or the onion's address is not well-formed.
+    /// A relay or onion address is malformed.
     #[error("invalid address in the card: {0}")]
     Relay(RelayError),
-    /// One of its keys is no key (IDN-01).
+    /// A public key is invalid (IDN-01).
     #[error("invalid `{field}` in the card: {fault}")]
     Key {
-        /// Which.
+        /// The field that holds the key.
         field: &'static str,
-        /// What is wrong with it.
+        /// The reason the key is invalid.
         fault: KeyError,
     },
-    /// The name is none.
+    /// The name is invalid.
     #[error("{0}")]
     Name(#[from] NameError),
     /// A sealing key's window is empty (IDN-37).
@@ -57,13 +57,13 @@ pub enum CardError {
     /// A contact mailbox in an intro card (IDN-39).
     #[error("an intro card names a contact mailbox")]
     ContactMailboxShown,
-    /// No mailbox of a kind that the card must have (IDN-40).
+    /// A mailbox required for this kind of card is missing (IDN-40).
     #[error("the card lacks a mailbox that its kind requires")]
     MailboxMissing,
-    /// One mailbox stands twice (IDN-41).
+    /// A mailbox is listed twice (IDN-41).
     #[error("the card names a mailbox twice")]
     MailboxTwice,
-    /// A mailbox key did not sign for this identity (IDN-06).
+    /// A mailbox ownership signature is invalid for this identity (IDN-06).
     #[error("invalid proof of mailbox ownership: {0}")]
     Ownership(SignatureError),
     /// The identity did not sign the card (IDN-42).
@@ -72,7 +72,7 @@ pub enum CardError {
 }
 
 impl From<RelayError> for CardError {
-    /// A relay that is cut short is a card that is cut short.
+    /// Reports layout and key errors in a relay address as the card's own.
     fn from(error: RelayError) -> Self {
         match error {
             RelayError::Layout(error) => Self::Layout(error),

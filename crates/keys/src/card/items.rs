@@ -1,5 +1,4 @@
-//! The items in the `ext` of a card (spec/versioning.md, section 3): one place that reads and
-//! writes all of them.
+//! Reading and writing of all items in a card's `ext` (spec/versioning.md, section 3).
 
 use std::collections::BTreeMap;
 
@@ -12,24 +11,24 @@ use tortalk_model::{IdentityKey, RecoveryHash};
 
 use crate::recovery::Statement;
 
-/// What is to stand in the `ext` of a card: at most one item of each type.
+/// The items of a card's `ext`, at most one per type.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Items(BTreeMap<u16, Vec<u8>>);
 
 impl Items {
-    /// The items of an `ext` that is such a sequence, as far as it is one.
+    /// Parses the items in `ext`, stopping at the first malformed one.
     pub fn of(ext: &[u8]) -> Self {
         Self(each(ext).map(|(kind, value)| (kind, value.to_vec())).collect())
     }
 
-    /// With the hash of the own recovery key.
+    /// Adds the hash of the identity's recovery key.
     #[must_use]
     pub fn recovery(self, recovery: &RecoveryHash) -> Self {
         self.with(CARD_EXT_RECOVERY, recovery.as_bytes().to_vec())
     }
 
-    /// With those whose place the card's identity takes, the earliest first. Of more than four
-    /// the latest count.
+    /// Adds the succession statements of the identity's predecessors, oldest first. Only the latest
+    /// four are kept.
     #[must_use]
     pub fn earlier(self, statements: &[Statement]) -> Self {
         let latest = &statements[statements.len().saturating_sub(EARLIER_MAX)..];
@@ -40,14 +39,14 @@ impl Items {
         self.with(CARD_EXT_EARLIER, value)
     }
 
-    /// With what its recovery key says of the card's identity.
+    /// Adds the recovery statement that succeeds or revokes the card's identity.
     #[must_use]
     pub fn end(self, statement: &Statement) -> Self {
         let kind = if statement.heir.is_some() { CARD_EXT_SUCCESSOR } else { CARD_EXT_REVOKED };
         self.with(kind, statement.to_bytes().to_vec())
     }
 
-    /// The bytes for the card, with types in ascending order.
+    /// Encodes the items in ascending order of type.
     pub fn to_ext(&self) -> Vec<u8> {
         let writer = self
             .0
@@ -63,7 +62,7 @@ impl Items {
     }
 }
 
-/// The value of the first item of this type.
+/// Returns the value of the first item of type `wanted`.
 pub(super) fn find(ext: &[u8], wanted: u16) -> Option<&[u8]> {
     each(ext).find(|(kind, _)| *kind == wanted).map(|(_, value)| value)
 }
@@ -80,7 +79,8 @@ pub(super) fn end(ext: &[u8]) -> Option<Statement> {
     one(CARD_EXT_SUCCESSOR, true).or_else(|| one(CARD_EXT_REVOKED, false))
 }
 
-/// The statements that lead to `identity`; none where one of them does not.
+/// Returns the chain of succession statements that leads to `identity`, or an empty list if the
+/// chain is broken.
 // req: IDN-59
 pub(super) fn earlier(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
     let Some(value) = find(ext, CARD_EXT_EARLIER) else { return Vec::new() };
@@ -100,7 +100,7 @@ pub(super) fn earlier(ext: &[u8], identity: &IdentityKey) -> Vec<Statement> {
     Vec::new()
 }
 
-/// Each item with its type, up to where the bytes are no such sequence.
+/// Iterates over `(type, value)` pairs, stopping at the first malformed item.
 pub(super) fn each(ext: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
     let mut items = Reader::new(ext);
     core::iter::from_fn(move || {

@@ -1,4 +1,4 @@
-//! The bytes of a card: nothing but where the fields stand and how many.
+//! Card encoding and decoding. Checks only field layout and counts.
 
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::{
@@ -17,7 +17,7 @@ use crate::{IdentitySecret, Signature, mailbox_owner};
 
 const LAYOUT: u8 = 1;
 
-/// Everything in a card, not yet checked beyond its layout.
+/// The fields of a card, validated only for layout.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Fields {
     pub(super) identity: IdentityKey,
@@ -33,13 +33,13 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    /// The card's kind: a contact card is one that has a contact part.
+    /// Returns the card's kind, which follows from the presence of a contact part.
     pub(super) const fn kind(&self) -> CardKind {
         if self.contact.is_some() { CardKind::Contact } else { CardKind::Intro }
     }
 
-    /// The fields of a draft, with the mailboxes' signatures and without the
-    /// identity's.
+    /// Builds the fields from a draft, with the mailbox ownership signatures but without the
+    /// identity signature.
     pub(super) fn of_draft(
         draft: CardDraft,
         identity: &IdentitySecret,
@@ -67,10 +67,11 @@ impl Fields {
     }
 }
 
-/// Everything before the signature.
+/// Encodes everything before the signature.
 ///
 /// # Errors
-/// [`CardError::Layout`] or [`CardError::Name`] for what is over its limit.
+///
+/// [`CardError::Layout`] or [`CardError::Name`] if a field exceeds its limit.
 pub(super) fn write(fields: &Fields) -> Result<Vec<u8>, CardError> {
     if fields.name.len() > NAME_BYTES_MAX {
         return Err(NameError::TooLong(fields.name.len()).into());
@@ -108,7 +109,7 @@ pub(super) fn write(fields: &Fields) -> Result<Vec<u8>, CardError> {
     Ok(writer.bytes16(&fields.features).bytes16(&fields.ext).into_vec())
 }
 
-/// Reads a card and says how many of its bytes the signature covers.
+/// Decodes a card and returns its fields and the number of signed bytes.
 pub(super) fn read(bytes: &[u8]) -> Result<(Fields, usize), CardError> {
     // req: IDN-27
     if bytes.len() > CARD_BYTES_MAX {
@@ -219,7 +220,7 @@ fn write_contact(writer: Writer, contact: &ContactPart) -> Result<Writer, CardEr
     })
 }
 
-/// The count as a byte; no limit of a count is over 255.
+/// Checks `found` against `limit` and returns it as a byte. No count has a limit above 255.
 fn within(field: &'static str, found: usize, limit: usize) -> Result<u8, LayoutError> {
     if found > limit {
         return Err(LayoutError::TooLong { field, found, limit });

@@ -1,13 +1,13 @@
-//! A name whose letters need characters that the field `name` may not have: it stands in the
-//! field without them, and as it is written in an item of `ext` (spec/identity.md, section 6.6).
+//! Names whose rendering needs characters that the `name` field forbids. The field holds the name
+//! without them, and an `ext` item holds the full spelling (spec/identity.md, section 6.6).
 
 use tortalk_model::limits::CARD_EXT_SPELLING;
 
 use super::items::{self, Items};
 use crate::name;
 
-/// What a card says in `name` and in `ext` for somebody who is called so. What
-/// [`name::check`] refuses, because it only hides, is left out.
+/// Returns a card's `name` and `ext` for the display name `called`. Invisible characters that
+/// [`name::check`] rejects, because they do not affect rendering, are dropped.
 pub fn spell(called: &str) -> (String, Vec<u8>) {
     let field = name::field_of(called);
     if field == called || name::check(called).is_err() {
@@ -16,7 +16,7 @@ pub fn spell(called: &str) -> (String, Vec<u8>) {
     (field, Items::default().with(CARD_EXT_SPELLING, called.as_bytes().to_vec()).to_ext())
 }
 
-/// The name as it is written, where `ext` has it and it is the one of the field.
+/// Returns the full spelling from `ext`, if it is present and matches `field`.
 pub(super) fn read<'a>(field: &str, ext: &'a [u8]) -> Option<&'a str> {
     let called = core::str::from_utf8(items::find(ext, CARD_EXT_SPELLING)?).ok()?;
     // req: IDN-49

@@ -9,7 +9,7 @@ use crate::{KeyError, relay_from_bytes};
 
 const DEVICE: DeviceId = DeviceId::from_bytes([0xd1; 8]);
 const DAY: u64 = 24 * 3_600_000;
-/// Where fields stand in the intro card that [`intro`] makes.
+/// Field offsets in the card returned by [`intro`].
 const NAME_LEN: usize = 50;
 const SEALING_COUNT: usize = 54;
 const MAILBOX_COUNT: usize = SEALING_COUNT + 1 + 1240;
@@ -77,7 +77,7 @@ fn contact() -> Card {
     contact_of(draft()).expect("a good card")
 }
 
-/// A card's bytes, changed and signed again.
+/// Returns a card's bytes, modified and re-signed.
 fn resigned(card: &Card, change: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut signed = card.as_bytes()[..card.as_bytes().len() - Signature::LEN].to_vec();
     change(&mut signed);
@@ -266,7 +266,7 @@ fn a_name_is_shown_as_it_is_written() {
     let (name, written) = ("علیرضا", "علی\u{200c}رضا");
     let behind_others = [item(1, "x"), item(3, written), item(9, "")].concat();
     assert_eq!(named(name, behind_others).called(), written);
-    // Another name, characters that hide, or bytes that are no items: the field counts.
+    // A different name, hiding characters or malformed items: the `name` field is used.
     let long = format!("{name}{}", "\u{200c}".repeat(30));
     for ext in [
         item(3, "Bob"),
@@ -332,7 +332,7 @@ fn nobody_names_a_mailbox_as_theirs_that_is_not() {
         bytes[at..at + 64].copy_from_slice(statement.as_bytes());
     });
     assert!(matches!(error_of(&bytes), CardError::Ownership(_)));
-    // The statement names the kind too.
+    // The signature also covers the kind.
     let as_contact = mailbox_owner_sign(MailboxKind::Contact);
     let bytes = resigned(&intro(), |bytes| {
         bytes[at..at + 64].copy_from_slice(as_contact.as_bytes());
@@ -522,7 +522,8 @@ fn recovery_hash(seed: u8) -> RecoveryHash {
     crate::recovery::hash_of(&recovery_key(seed).public())
 }
 
-/// What the recovery key of the identity of `from` says: that the one of `to` takes its place.
+/// Returns a statement that identity `to` succeeds identity `from`, signed by the latter's recovery
+/// key.
 fn moves(from: u8, to: u8) -> Statement {
     let identity = |seed| IdentitySecret::from_seed([seed; 32]).public();
     let heir = crate::recovery::Heir { identity: identity(to), recovery: recovery_hash(to) };
@@ -563,16 +564,16 @@ fn a_card_takes_a_place_by_statements_that_lead_to_its_identity() {
         assert_eq!(card.takes_place_of(&identity(earlier), &recovery_hash(9)), None);
     }
     assert_eq!(card.takes_place_of(&identity(5), &recovery_hash(5)), None);
-    // A link that the key of the one before does not hold.
+    // A chain link that is not signed by the predecessor's recovery key.
     let heir = crate::recovery::Heir { identity: identity(1), recovery: recovery_hash(1) };
     let forged = Statement::sign(&recovery_key(9), identity(3), Some(heir));
     let card = with(&[moves(4, 3), forged]);
     assert_eq!(card.takes_place_of(&identity(4), &recovery_hash(4)), None);
-    // They lead to somebody else, or nowhere.
+    // Chains that lead to another identity or are broken.
     for statements in [vec![moves(4, 3)], vec![moves(4, 2), moves(3, 1)]] {
         assert_eq!(with(&statements).earlier(), []);
     }
-    // What was said of somebody else ends nothing.
+    // A statement about another identity does not retire this one.
     let ext = Items::default().end(&moves(4, 3)).to_ext();
     assert_eq!(intro_of(CardDraft { ext, ..draft() }).expect("a good card").end(), None);
 }

@@ -1,5 +1,5 @@
-//! The invite in a text that people paste: between words, in quotes or brackets, in a
-//! link, broken into lines by a mailer, with what messengers put between letters.
+//! Extraction of an invite from pasted text. Handles surrounding words, quotes and brackets, URLs,
+//! line wrapping by mail clients, and characters inserted by messengers.
 
 use percent_encoding::percent_decode_str;
 use tortalk_model::limits::{INVITE_BYTES_MAX, INVITE_TEXT_BYTES_MAX};
@@ -7,19 +7,19 @@ use tortalk_model::limits::{INVITE_BYTES_MAX, INVITE_TEXT_BYTES_MAX};
 use super::text::SCHEME;
 use super::{Invite, InviteError};
 
-/// More than this is not looked at: a long mail around an invite has less.
+/// Maximum input that is scanned. Enough for a long email around an invite.
 const LOOKED_AT_BYTES: usize = 64 * 1024;
-/// A link in a link in a link is encoded so many times.
+/// Maximum depth of percent-encoding, for nested URLs.
 const ENCODED_MAX: usize = 3;
-/// Letters of the shortest invite, a bare one of 37 bytes.
+/// Length in base32 characters of the shortest invite (bare, 37 bytes).
 const LETTERS_MIN: usize = 60;
-/// Letters of the longest.
+/// Length in base32 characters of the longest invite.
 const LETTERS_MAX: usize = (INVITE_BYTES_MAX * 8).div_ceil(5);
-/// Pieces that white space can break one into.
+/// Maximum whitespace-separated pieces in one invite.
 const PIECES_MAX: usize = 100;
-/// What is shorter between white space is a word rather than a part of an invite.
+/// A piece shorter than this is more likely a word than part of an invite.
 const PART_LETTERS_MIN: usize = 12;
-/// Letters in one piece by which an invite without its first word is looked for.
+/// Minimum run of base32 characters that counts as the start of an invite without its scheme.
 const BEGIN_LETTERS_MIN: usize = 20;
 
 pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
@@ -51,15 +51,15 @@ pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
         Err(match wrong {
             Some(error) => error,
             None if end < text.len() => InviteError::TextTooLong,
-            // White space may stand in `mesh:`, too.
+            // `mesh:` itself may contain whitespace.
             None if text.contains(':') && as_it_is != InviteError::TextTooLong => as_it_is,
             None => InviteError::NotAnAddress,
         })
     })
 }
 
-/// The one invite that is meant, if there is any. Beside a full one a bare one of the same
-/// person says nothing new.
+/// Returns the single distinct invite in `found`, if any. A bare invite is ignored if there is a
+/// full one for the same user.
 fn only(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
     let full: Vec<_> =
         found.iter().filter(|invite| invite.is_full()).map(Invite::identity).collect();
@@ -69,8 +69,8 @@ fn only(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
     Some(if all_the_same { Ok(first) } else { Err(InviteError::Several) })
 }
 
-/// The text in lower case, with what links encode decoded and without what is not seen:
-/// messengers put such characters between letters, so that lines can break.
+/// Percent-decodes and lowercases `text` and removes invisible characters, which messengers insert
+/// to allow line breaks.
 fn plain(text: &str) -> String {
     let mut text = text.to_owned();
     for _ in 0..ENCODED_MAX {
@@ -89,27 +89,27 @@ fn plain(text: &str) -> String {
     text.chars().filter(|c| !unseen(c)).map(|c| c.to_ascii_lowercase()).collect()
 }
 
-/// Reads an invite that begins here and ends somewhere: words behind it consist of the same
-/// letters, so each white space may be its end.
+/// Parses an invite at the start of `text`. The following words use the same alphabet, so any
+/// whitespace may be its end.
 fn read(text: &str) -> Result<Invite, InviteError> {
     let mut letters = String::from(SCHEME);
     let mut wrong = InviteError::Truncated;
     for piece in text.split_whitespace().take(PIECES_MAX) {
-        // What mailers put in front of a line, and `//` where a program took it for a web address.
+        // Strip email quote prefixes, and the `//` added by apps that take the invite for a URL.
         let piece = piece.trim_start_matches(|c: char| !c.is_alphanumeric());
         let end = piece.find(|c| !is_letter(c)).unwrap_or(piece.len());
         let is_word = letters.len() > SCHEME.len() && piece.len() < PART_LETTERS_MIN;
         letters.push_str(&piece[..end]);
         match super::text::parse(&letters) {
             Ok(invite) => return Ok(invite),
-            // What is missing may stand in the next piece.
+            // The rest may be in the next piece.
             Err(error) if wrong == InviteError::Truncated && !is_word => wrong = error,
             Err(_) => {}
         }
         let mut rest = piece[end..].chars();
         match rest.next() {
             None => {}
-            // A digit that no invite has is a typing error.
+            // A digit outside the alphabet is a typo.
             Some(foreign) if foreign.is_alphanumeric() => {
                 let is_typo = matches!(wrong, InviteError::Truncated | InviteError::Checksum);
                 return Err(if is_typo && !is_word {
@@ -118,9 +118,9 @@ fn read(text: &str) -> Result<Invite, InviteError> {
                     wrong
                 });
             }
-            // So do mailers and printed pages mark that a line goes on.
+            // Line continuation marks in email and print.
             Some('=' | '-' | '\\') if rest.next().is_none() => {}
-            // A full stop is an end.
+            // Other punctuation ends the invite.
             Some(_) => return Err(wrong),
         }
         if letters.len() > SCHEME.len() + LETTERS_MAX {
@@ -130,12 +130,12 @@ fn read(text: &str) -> Result<Invite, InviteError> {
     Err(wrong)
 }
 
-/// Invites whose first word is missing, as a double click copies them.
+/// Finds invites that lack the scheme, as copied by a double click.
 fn without_scheme(text: &str) -> impl Iterator<Item = Invite> {
     let words = text.split(|c: char| !c.is_alphanumeric());
     let begins = words.scan(0, move |at, word| {
         let begin = *at;
-        // What follows a word has one character, of any number of bytes.
+        // The separator is one character, but may be several bytes.
         let behind = text[begin + word.len()..].chars().next().map_or(0, char::len_utf8);
         *at += word.len() + behind;
         Some((begin, word))
@@ -144,7 +144,7 @@ fn without_scheme(text: &str) -> impl Iterator<Item = Invite> {
         begins.filter(|(_, word)| word.len() >= BEGIN_LETTERS_MIN && word.chars().all(is_letter));
     long.take(INVITE_TEXT_BYTES_MAX / LETTERS_MIN).filter_map(move |(begin, _)| {
         let rest = &text[begin..];
-        // The colon alone may be missing.
+        // Only the colon may be missing.
         read(rest).or_else(|error| read(rest.strip_prefix("mesh").ok_or(error)?)).ok()
     })
 }

@@ -27,12 +27,12 @@ fn sample() -> Invite {
     full(vec![relay("relay.example")])
 }
 
-/// Bytes with the checksum that fits them.
+/// Appends the matching checksum.
 fn summed(body: &[u8]) -> Vec<u8> {
     [body, &checksum_of(body)].concat()
 }
 
-/// The sample's bytes without checksum, changed.
+/// Returns the sample's bytes, modified and without the checksum.
 fn changed(change: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut body = sample().to_bytes();
     body.truncate(body.len() - CHECKSUM_BYTES);
@@ -115,7 +115,7 @@ fn every_single_wrong_character_is_a_typing_error_or_a_missing_end() {
                 continue;
             }
             let error = error_of(&wrong_text);
-            // A wrong length or count inside can look like a missing end.
+            // A wrong length or count field can look like truncation.
             assert!(
                 matches!(error, InviteError::Checksum | InviteError::Truncated),
                 "{at} {wrong}: {error:?}"

@@ -1,11 +1,11 @@
-//! An invite as text, and what can go wrong when people copy text.
+//! Parsing of an invite's text form, with diagnosis of copying errors.
 
 use data_encoding::{BASE32_NOPAD, DecodeKind};
 use tortalk_model::limits::INVITE_TEXT_BYTES_MAX;
 
 use super::{Invite, InviteError};
 
-/// What every address begins with.
+/// URI scheme of every invite.
 pub(super) const SCHEME: &str = "mesh:";
 
 pub(super) fn parse(text: &str) -> Result<Invite, InviteError> {
@@ -29,8 +29,8 @@ pub(super) fn parse(text: &str) -> Result<Invite, InviteError> {
     decode(digits)
 }
 
-/// What a character means that is not in the alphabet: more text behind a whole
-/// address, or a typing error inside one.
+/// Classifies a character outside the alphabet as either trailing text after a complete invite or a
+/// typo inside one.
 fn foreign(before: &str, rest: &str) -> InviteError {
     match (decode(before), rest.chars().next()) {
         (Ok(_) | Err(InviteError::Trailing), _) | (_, None) => InviteError::Trailing,
@@ -38,7 +38,7 @@ fn foreign(before: &str, rest: &str) -> InviteError {
     }
 }
 
-/// A scheme that was cut short itself is still an address whose rest is missing.
+/// Classifies text without the scheme. A prefix of the scheme counts as a truncated invite.
 fn not_an_address(text: &str) -> InviteError {
     if !text.is_empty() && SCHEME.starts_with(text) {
         InviteError::Truncated
@@ -47,14 +47,14 @@ fn not_an_address(text: &str) -> InviteError {
     }
 }
 
-/// Decodes characters of the alphabet, in lower case.
+/// Decodes lower-case base32.
 fn decode(digits: &str) -> Result<Invite, InviteError> {
     let digits = digits.to_ascii_uppercase();
     let error = match BASE32_NOPAD.decode(digits.as_bytes()) {
         Ok(bytes) => return Invite::parse(&bytes),
         Err(error) => error,
     };
-    // Not the text of any bytes. What can be read of it says what happened.
+    // Invalid base32. Diagnose the error from the part that can be decoded.
     // req: IDN-17
     match (error.kind, Invite::parse(&decode_loosely(&digits))) {
         (DecodeKind::Length, Ok(_)) => Err(InviteError::Trailing),
@@ -63,7 +63,7 @@ fn decode(digits: &str) -> Result<Invite, InviteError> {
     }
 }
 
-/// The bytes that are whole in the text, whatever the bits after them are.
+/// Decodes all complete bytes and ignores the trailing bits.
 fn decode_loosely(digits: &str) -> Vec<u8> {
     let whole_bytes = digits.len() * 5 / 8;
     let mut loose = BASE32_NOPAD.specification();

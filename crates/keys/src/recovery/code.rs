@@ -1,4 +1,4 @@
-//! The code on the paper: how it is written, and what was typed wrongly.
+//! The recovery code: formatting, parsing and typo detection.
 
 use core::fmt;
 
@@ -9,32 +9,32 @@ use zeroize::{Zeroize, Zeroizing};
 
 use crate::RecoverySecret;
 
-/// Characters of a code.
+/// Number of characters in a code.
 const LETTERS: usize = 32;
-/// Characters that stand together.
+/// Number of characters per group.
 const GROUP: usize = 4;
-/// Bytes behind the code that tell a typing error.
+/// Size of the checksum that follows the code.
 const SUM_BYTES: usize = 4;
 const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-/// Sixteen random bytes that a recovery key is made of. They are on paper and nowhere else;
-/// erased when dropped.
+/// The sixteen random bytes from which a recovery key is derived. Stored only on the recovery
+/// sheet, and zeroised on drop.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Code(Zeroizing<[u8; RECOVERY_CODE_BYTES]>);
 
-/// Why a text is no recovery code. Each says what to do, and nothing of the code.
+/// Error from parsing a recovery code. Each message says what to do without revealing the code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum CodeError {
-    /// A character that no code has.
+    /// A character outside the alphabet.
     #[error(
         "a recovery code contains only letters and the digits 2 to 7: check `{character}` in group \
          {group}"
     )]
     Character {
-        /// Which.
+        /// The offending character.
         character: char,
-        /// In which group of four, from 1.
+        /// The 1-based index of its group of four.
         group: usize,
     },
     /// Not 32 characters.
@@ -43,10 +43,10 @@ pub enum CodeError {
          code"
     )]
     Length(usize),
-    /// One character is another one than on the paper, or two have changed places.
+    /// One character is wrong, or two are transposed.
     #[error("there is a typo in group {group} of the recovery code: check it")]
     Typing {
-        /// In which group of four, from 1.
+        /// The 1-based index of its group of four.
         group: usize,
     },
     /// More than one character is wrong.
@@ -55,19 +55,20 @@ pub enum CodeError {
 }
 
 impl Code {
-    /// The code of sixteen random bytes.
+    /// Creates a code from sixteen random bytes.
     pub fn from_bytes(bytes: [u8; RECOVERY_CODE_BYTES]) -> Self {
         Self(Zeroizing::new(bytes))
     }
 
-    /// The bytes.
+    /// Returns the raw bytes.
     pub fn as_bytes(&self) -> &[u8; RECOVERY_CODE_BYTES] {
         &self.0
     }
 
-    /// Reads what somebody typed.
+    /// Parses user input.
     ///
     /// # Errors
+    ///
     /// See [`CodeError`].
     pub fn parse(text: &str) -> Result<Self, CodeError> {
         let mut typed = Zeroizing::new(Vec::with_capacity(LETTERS));
@@ -91,15 +92,17 @@ impl Code {
         decode(&typed).ok_or_else(|| typing_error(&mut typed))
     }
 
-    /// As [`Self::parse`]; the text is erased.
+    /// Like [`Self::parse`], but also zeroises `text`.
     ///
     /// # Errors
+    ///
     /// See [`CodeError`].
     pub fn typed(text: String) -> Result<Self, CodeError> {
         Self::parse(&Zeroizing::new(text))
     }
 
-    /// As it stands on the paper: eight groups of four, in capitals, with dashes between them.
+    /// Formats the code for the recovery sheet: eight dash-separated groups of four upper-case
+    /// characters.
     pub fn to_text(&self) -> Zeroizing<String> {
         let bytes = Zeroizing::new([&self.0[..], &sum(&self.0)].concat());
         let letters = Zeroizing::new(BASE32_NOPAD.encode(&bytes));
@@ -113,7 +116,7 @@ impl Code {
         text
     }
 
-    /// The key that it stands for.
+    /// Derives the recovery key.
     pub fn secret(&self) -> RecoverySecret {
         // req: IDN-56
         let mut seed = hash::labelled(label::RECOVERY_SEED, &[&self.0[..]]);
@@ -129,7 +132,7 @@ impl fmt::Debug for Code {
     }
 }
 
-/// What people and programs write between groups.
+/// Returns true for the dashes that users and software put between groups.
 const fn is_dash(character: char) -> bool {
     matches!(character, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}')
 }
@@ -150,8 +153,8 @@ fn decode(letters: &[u8]) -> Option<Code> {
     Some(Code::from_bytes(*code))
 }
 
-/// Where the one error is, if one character or two neighbours explain all. It is told and not
-/// mended: whoever looks sees whether this is their sheet.
+/// Locates a single substitution or adjacent transposition that explains the checksum mismatch. The
+/// error is reported instead of corrected, so that the user checks that they have the right sheet.
 fn typing_error(letters: &mut [u8]) -> CodeError {
     for at in 0..letters.len() {
         let typed = letters[at];

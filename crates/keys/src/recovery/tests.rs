@@ -76,7 +76,7 @@ fn only_the_key_of_the_hash_says_what_becomes_of_an_identity() {
     let statement = Statement::sign(&right, identity(1), heir(2));
     assert!(statement.holds(&recovery));
     assert!(!Statement::sign(&wrong, identity(1), heir(2)).holds(&recovery));
-    // The right key, and words that it never signed.
+    // The right key, but contents that it never signed.
     let changed = Statement { heir: heir(3), ..statement };
     assert!(!changed.holds(&recovery));
     let changed = Statement { identity: identity(3), ..statement };

@@ -1,4 +1,4 @@
-//! What a client dials: a relay's address without its key.
+//! The host and port that a client dials: a relay address without its key.
 //!
 //! ```text
 //! kind u8 (1 = host name or IP text, 2 = onion v3) ‖ address bytes8 ‖ port u16
@@ -11,10 +11,10 @@ use super::{
     RelayAddress, RelayError, RelayHost, check_name, check_port, read_host, read_kind, write_host,
 };
 
-/// The address under which a relay is dialled; always well-formed.
+/// The validated host and port at which a relay is dialled.
 ///
-/// It stands in what relays and owners sign, so that a proof made for one
-/// address is worth nothing at another (RLY-01, RLY-03).
+/// Relays and mailbox owners include it in what they sign, so a proof made for one address is
+/// invalid at another (RLY-01, RLY-03).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Authority {
     host: RelayHost,
@@ -22,13 +22,14 @@ pub struct Authority {
 }
 
 impl Authority {
-    /// Length of the longest: a host of 64 bytes.
+    /// Maximum encoded size, reached with a 64-byte host.
     pub const BYTES_MAX: usize = 1 + 1 + RELAY_HOST_BYTES_MAX + 2;
 
-    /// Checks a host and port. Upper-case letters of a host name become lower-case.
+    /// Validates a host and port and lowercases the host name.
     ///
     /// # Errors
-    /// [`RelayError`] when the host or the port is not well-formed.
+    ///
+    /// [`RelayError`] if the host or port is malformed.
     pub fn new(host: RelayHost, port: u16) -> Result<Self, RelayError> {
         let host = match host {
             RelayHost::Name(name) => {
@@ -42,10 +43,11 @@ impl Authority {
         Ok(Self { host, port })
     }
 
-    /// Reads the layout; there is nothing after it.
+    /// Parses an authority with no trailing bytes.
     ///
     /// # Errors
-    /// [`RelayError`] when the bytes are not the layout or break a rule (RLY-05).
+    ///
+    /// [`RelayError`] if the bytes are malformed or invalid (RLY-05).
     pub fn parse(bytes: &[u8]) -> Result<Self, RelayError> {
         // req: RLY-05
         let mut reader = Reader::new(bytes);
@@ -58,17 +60,17 @@ impl Authority {
         Ok(Self { host, port })
     }
 
-    /// The layout's bytes.
+    /// Encodes the authority.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.write(Writer::with_capacity(Self::BYTES_MAX)).into_vec()
     }
 
-    /// The host.
+    /// Returns the host.
     pub const fn host(&self) -> &RelayHost {
         &self.host
     }
 
-    /// The TCP port, never 0.
+    /// Returns the TCP port, which is never 0.
     pub const fn port(&self) -> u16 {
         self.port
     }

@@ -1,7 +1,8 @@
-//! An owner's signature over what lies in its card drop.
+//! A mailbox owner's signature over the contents of its card drop.
 //!
-//! `Sign(mailbox, SIGN_CARD_DROP ‖ mailbox 32 ‖ seq u64 ‖ bytes16(blob))`. It names
-//! no relay: one drop lies at several, and readers check it wherever it lay.
+//! `Sign(mailbox, SIGN_CARD_DROP ‖ mailbox 32 ‖ seq u64 ‖ bytes16(blob))`. It is not bound to a
+//! relay, because the same drop is stored at several and readers verify it regardless of the
+//! source.
 
 use tortalk_model::MailboxKey;
 use tortalk_model::bytes::Writer;
@@ -19,11 +20,12 @@ pub fn sign(secret: &MailboxSecret, seq: u64, blob: &[u8]) -> Signature {
     secret.sign(SIGN_CARD_DROP, &signed(&secret.public(), seq, blob))
 }
 
-/// Checks a drop (RLY-04).
+/// Verifies a drop (RLY-04).
 ///
 /// # Errors
-/// [`SignatureError`] when the mailbox key did not sign it or is no valid key, or
-/// `blob` is empty or longer than 8,192 bytes.
+///
+/// [`SignatureError`] if the mailbox key is invalid or did not sign the drop, or if `blob` is empty
+/// or longer than 8,192 bytes.
 pub fn verify(
     mailbox: &MailboxKey,
     seq: u64,

@@ -1,4 +1,4 @@
-//! A relay's proof of its key, which comes before anything else.
+//! A relay's proof of its key, which precedes all other exchanges.
 //!
 //! ```text
 //! Sign(relay, SIGN_RELAY_INFO ‖ nonce 32 ‖ authority ‖ now u64 ‖ epoch 16
@@ -13,18 +13,18 @@ use tortalk_model::{Epoch, RelayKey, UnixMillis};
 use crate::relay::Authority;
 use crate::{RelaySecret, Signature, SignatureError, crypto};
 
-/// What a relay says of itself.
+/// The information that a relay signs about itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct InfoClaim<'a> {
-    /// The client's random bytes.
+    /// The client's nonce.
     pub nonce: &'a [u8; NONCE_BYTES],
     /// The address that the client dialled.
     pub authority: &'a Authority,
     /// The relay's clock.
     pub now: UnixMillis,
-    /// This life of the relay's database.
+    /// The epoch of the relay's database.
     pub epoch: Epoch,
-    /// Versions of the protocol that it speaks: 1 to 16.
+    /// The 1 to 16 supported protocol versions.
     pub versions: &'a [u16],
     /// The public key and port of its onion service.
     pub onion: Option<([u8; 32], u16)>,
@@ -33,19 +33,21 @@ pub struct InfoClaim<'a> {
 /// Signs a claim as the relay.
 ///
 /// # Panics
-/// When there are more than 16 versions.
+///
+/// If there are more than 16 versions.
 pub fn sign(secret: &RelaySecret, claim: &InfoClaim<'_>) -> Signature {
     assert!(claim.versions.len() <= VERSIONS_MAX, "the caller names at most 16 versions");
     secret.sign(SIGN_RELAY_INFO, &signed(claim))
 }
 
-/// Checks a claim against the relay key that is pinned (RLY-01).
+/// Verifies a claim against the pinned relay key (RLY-01).
 ///
-/// The caller puts in the nonce that it sent and the authority that it dialled,
-/// not what the answer says.
+/// The caller must supply the nonce it sent and the authority it dialled, not values from the
+/// response.
 ///
 /// # Errors
-/// [`SignatureError`] when the relay did not sign it.
+///
+/// [`SignatureError`] if the relay did not sign the claim.
 pub fn verify(
     relay: &RelayKey,
     claim: &InfoClaim<'_>,

@@ -1,4 +1,4 @@
-//! An owner's proof of a mailbox to one relay, for one stream.
+//! Proof of mailbox ownership, bound to one relay and one stream.
 //!
 //! ```text
 //! Sign(mailbox, SIGN_RELAY_PULL ‖ relay_key 32 ‖ authority ‖ challenge 32 ‖ client_nonce 32
@@ -15,22 +15,22 @@ use tortalk_model::{MailboxKey, RelayKey};
 use crate::relay::Authority;
 use crate::{MailboxSecret, Signature, SignatureError, crypto};
 
-/// What an owner proves and registers.
+/// The data that a mailbox owner signs to authenticate and register.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct PullClaim<'a> {
-    /// The relay that is asked.
+    /// The relay being addressed.
     pub relay: RelayKey,
     /// The address that the owner dialled.
     pub authority: &'a Authority,
-    /// The relay's random bytes for this stream.
+    /// The relay's challenge for this stream.
     pub challenge: &'a [u8; NONCE_BYTES],
-    /// The owner's own random bytes.
+    /// The owner's nonce.
     pub client_nonce: &'a [u8; NONCE_BYTES],
-    /// Whose queue.
+    /// The mailbox to pull from.
     pub mailbox: MailboxKey,
-    /// Zero in version 1; for several devices on one mailbox.
+    /// Zero in version 1; reserved for multiple devices on one mailbox.
     pub consumer: [u8; 8],
-    /// The key of stamps that the relay is to register; secret to the contacts.
+    /// The stamp key for the relay to register. A secret shared with contacts.
     pub deposit_key: Option<&'a [u8; 32]>,
 }
 
@@ -40,17 +40,17 @@ impl fmt::Debug for PullClaim<'_> {
     }
 }
 
-/// Signs a claim as the owner. `claim.mailbox` is to be the public half of
-/// `secret`; otherwise nobody accepts the signature.
+/// Signs a claim as the owner. `claim.mailbox` must be the public key of `secret`, or the signature
+/// will not verify.
 pub fn sign(secret: &MailboxSecret, claim: &PullClaim<'_>) -> Signature {
     secret.sign(SIGN_RELAY_PULL, &signed(claim))
 }
 
-/// Checks a claim (RLY-03). The relay puts in its own key and the challenge of
-/// this stream.
+/// Verifies a claim (RLY-03). The relay supplies its own key and this stream's challenge.
 ///
 /// # Errors
-/// [`SignatureError`] when the mailbox key did not sign it, or is no valid key.
+///
+/// [`SignatureError`] if the mailbox key is invalid or did not sign the claim.
 pub fn verify(claim: &PullClaim<'_>, signature: &Signature) -> Result<(), SignatureError> {
     crypto::verify(claim.mailbox.as_bytes(), SIGN_RELAY_PULL, &signed(claim), signature)
 }

@@ -1,4 +1,4 @@
-//! A relay's word that it stored envelopes: one signature for all of a commit.
+//! Storage receipts: one relay signature for all envelopes in a commit.
 //!
 //! ```text
 //! Sign(relay, SIGN_RELAY_RECEIPT ‖ relay_key 32 ‖ time u64 ‖ store_until u64
@@ -12,31 +12,32 @@ use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
 
 use crate::{RelaySecret, Signature, SignatureError, crypto};
 
-/// What a relay says that it stored.
+/// The contents of a storage receipt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReceiptClaim<'a> {
     /// The relay's clock at the commit.
     pub time: UnixMillis,
     /// Each envelope is kept until the earlier of this and its own expiry.
     pub store_until: UnixMillis,
-    /// The envelopes: 1 to 256.
+    /// The ids of the 1 to 256 stored envelopes.
     pub ids: &'a [EnvelopeId],
 }
 
 /// Signs a claim as the relay.
 ///
 /// # Panics
-/// When there are more than 256 ids.
+///
+/// If there are more than 256 ids.
 pub fn sign(secret: &RelaySecret, claim: &ReceiptClaim<'_>) -> Signature {
     assert!(claim.ids.len() <= RECEIPT_IDS_MAX, "the caller names at most 256 ids");
     secret.sign(SIGN_RELAY_RECEIPT, &signed(&secret.public(), claim))
 }
 
-/// Checks a claim (RLY-02).
+/// Verifies a claim (RLY-02).
 ///
 /// # Errors
-/// [`SignatureError`] when the relay did not sign it, or there are no ids or more
-/// than 256.
+///
+/// [`SignatureError`] if the relay did not sign the claim, or if it has no ids or more than 256.
 pub fn verify(
     relay: &RelayKey,
     claim: &ReceiptClaim<'_>,

@@ -1,7 +1,7 @@
-//! Ed25519 signatures and keys at the edges, built from the group itself.
+//! Ed25519 edge-case signatures and keys, built directly from group operations.
 //!
-//! Every signature here is accepted by some verifier in common use; the strict
-//! rules of spec/README.md say which are accepted by all of ours.
+//! Each signature is accepted by some widely used verifier. The strict rules of spec/README.md
+//! determine which ones every torTalk implementation accepts.
 
 use curve25519_dalek::constants::EIGHT_TORSION;
 use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsPoint};
@@ -10,7 +10,7 @@ use curve25519_dalek::traits::{Identity, IsIdentity};
 use sha2::{Digest, Sha512};
 use tortalk_model::hash::label::SIGN_MESSAGE;
 
-/// What an edge case is made of.
+/// An edge case.
 pub(crate) struct Edge {
     pub(crate) id: String,
     pub(crate) req: &'static [&'static str],
@@ -19,11 +19,10 @@ pub(crate) struct Edge {
     pub(crate) signature: [u8; 64],
 }
 
-/// The message that all of them are about.
+/// The message that every edge case signs.
 pub(crate) const SIGNED: &[u8] = b"edge";
 
-/// Signatures that satisfy the strict rules although a part of them has small
-/// order.
+/// Returns signatures that pass the strict rules despite a small-order component.
 pub(crate) fn accepted() -> Vec<Edge> {
     let torsion = EIGHT_TORSION[1];
     let a = secret(1);
@@ -56,7 +55,7 @@ pub(crate) fn accepted() -> Vec<Edge> {
     ]
 }
 
-/// Signatures that some verifiers accept and the strict rules refuse.
+/// Returns signatures that some verifiers accept but the strict rules reject.
 pub(crate) fn refused() -> Vec<Edge> {
     let mut edges = small_order_keys();
     edges.extend(non_canonical_keys());
@@ -67,8 +66,8 @@ pub(crate) fn refused() -> Vec<Edge> {
     edges
 }
 
-/// Whether 8·S·B = 8·R + 8·k·A, with everything decoded as loosely as any
-/// verifier does: then nothing but a strict rule refuses the signature.
+/// Checks 8·S·B = 8·R + 8·k·A with the most lenient decoding of any verifier. If it holds, only a
+/// strict rule can reject the signature.
 pub(crate) fn holds_loosely(edge: &Edge) -> bool {
     let (r, scalar) = edge.signature.split_at(32);
     let r: [u8; 32] = r.try_into().expect("32 bytes");
@@ -83,8 +82,8 @@ pub(crate) fn small_order_encodings() -> Vec<[u8; 32]> {
     EIGHT_TORSION.iter().map(|point| point.compress().0).collect()
 }
 
-/// Encodings of points of small order that are not canonical: the coordinate is
-/// 2^255 − 19 or more, or the sign of a zero is set.
+/// Non-canonical encodings of small-order points: the coordinate is 2^255 − 19 or more, or the sign
+/// bit of zero is set.
 pub(crate) fn non_canonical_small_order() -> Vec<(&'static str, [u8; 32])> {
     let signed = |mut bytes: [u8; 32]| {
         bytes[31] |= 0x80;
@@ -108,7 +107,7 @@ pub(crate) fn non_canonical_large_order() -> Vec<[u8; 32]> {
     encodings.filter(|bytes| CompressedEdwardsY(*bytes).decompress().is_some()).collect()
 }
 
-/// An encoding of no point.
+/// An encoding that is not a curve point.
 pub(crate) fn no_point() -> [u8; 32] {
     let encodings = (2..).map(small);
     encodings
@@ -117,7 +116,7 @@ pub(crate) fn no_point() -> [u8; 32] {
         .expect("half of all coordinates belong to no point")
 }
 
-/// A key with a part of small order, which is a key like any other.
+/// A key with a small-order component, which is a valid key.
 pub(crate) fn mixed_order_key() -> [u8; 32] {
     (EdwardsPoint::mul_base(&secret(1)) + EIGHT_TORSION[1]).compress().0
 }
@@ -138,7 +137,7 @@ fn non_canonical_keys() -> Vec<Edge> {
     .collect()
 }
 
-/// A signature for a key of small order: anybody can make it.
+/// Forges a signature for a small-order key, which needs no secret.
 fn forged_for(id: String, req: &'static [&'static str], comment: String, key: [u8; 32]) -> Edge {
     let point = CompressedEdwardsY(key).decompress().expect("a point");
     let signature = search(|r| {
@@ -160,7 +159,7 @@ fn small_order_rs() -> Vec<Edge> {
         signature: join(identity, challenge(&identity, &key) * a),
     }];
     for (i, point) in EIGHT_TORSION.iter().enumerate().skip(1) {
-        // A key whose own part of small order cancels R.
+        // A key whose small-order component cancels R.
         let bytes = point.compress().0;
         let (key, signature) = search(|a| {
             let key = (EdwardsPoint::mul_base(&a) - point).compress().0;
@@ -236,8 +235,7 @@ fn cofactored_only() -> Vec<Edge> {
     ]
 }
 
-/// S with multiples of the group's order added: the same signature by another
-/// name.
+/// Returns malleated signatures, with multiples of the group order added to S.
 fn large_scalars() -> Vec<Edge> {
     let (a, r) = (secret(6), secret(7));
     let key = EdwardsPoint::mul_base(&a).compress().0;
@@ -277,12 +275,12 @@ fn secret(seed: u64) -> Scalar {
     Scalar::from_bytes_mod_order_wide(&hash.finalize().into())
 }
 
-/// The first number, taken as a secret, for which `attempt` finds something.
+/// Tries successive secret scalars and returns the first result of `attempt`.
 fn search<T>(attempt: impl Fn(Scalar) -> Option<T>) -> T {
     (1_000..).map(secret).find_map(attempt).expect("one attempt in eight succeeds")
 }
 
-/// `k` of RFC 8032 for a message of ours.
+/// Computes `k` of RFC 8032 for a torTalk message.
 fn challenge(r: &[u8; 32], key: &[u8; 32]) -> Scalar {
     let hash = Sha512::new()
         .chain_update(r)
@@ -296,14 +294,14 @@ fn join(r: [u8; 32], scalar: Scalar) -> [u8; 64] {
     [r, scalar.to_bytes()].concat().try_into().expect("64 bytes")
 }
 
-/// A small number as a coordinate.
+/// Encodes a small number as a coordinate.
 fn small(number: u8) -> [u8; 32] {
     let mut bytes = [0; 32];
     bytes[0] = number;
     bytes
 }
 
-/// p = 2^255 − 19 plus a small number, as a coordinate that was not reduced.
+/// Encodes p = 2^255 − 19 plus a small offset as an unreduced coordinate.
 fn prime_plus_minus(offset: i8) -> [u8; 32] {
     let mut bytes = [0xff; 32];
     bytes[0] = 0xed_u8.checked_add_signed(offset).expect("-1..=18");

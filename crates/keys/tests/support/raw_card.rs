@@ -1,5 +1,5 @@
-//! A card as bytes, written a second time from spec/identity.md alone, so that
-//! every field can be wrong and the signatures still right.
+//! An independent card encoder, written only from spec/identity.md, that can produce invalid fields
+//! with valid signatures.
 
 use ed25519_dalek::{Signer, SigningKey};
 
@@ -140,14 +140,14 @@ impl RawMailbox {
     }
 }
 
-/// An address of a relay with the key of seed 9.
+/// Encodes a relay address with the key of seed 9.
 pub(crate) fn relay(kind: u8, address: &[u8], port: u16) -> Vec<u8> {
     let head = [&[kind, address.len() as u8], address, &port.to_be_bytes()].concat();
     [&head[..], &public(9)].concat()
 }
 
-/// Bytes of the form of a suite 1 public key: every 12-bit coefficient of the
-/// ML-KEM part is below its modulus.
+/// Returns a well-formed suite 1 public key: every 12-bit coefficient of the ML-KEM part is below
+/// the modulus.
 pub(crate) fn sealing_key(seed: u8) -> Vec<u8> {
     let bytes = (0..1216u32).map(|i| (i.wrapping_mul(167) >> 3) as u8 ^ seed);
     let mut bytes: Vec<u8> = bytes.collect();

@@ -11,7 +11,7 @@ use crate::raw_card::{NEW_YEAR, RawCard, RawMailbox, key, public, relay, sealing
 
 const ABOUT: &str = "input.card is a card's bytes. output.newest_key_id names the sealing key \
     that is used one hour after 2026-01-01T00:00:00Z; empty when there is none.";
-/// What no name may contain (IDN-36): the first and the last of each range.
+/// First and last code point of each range that is forbidden in names (IDN-36).
 const FORBIDDEN: [(u32, u32); 19] = [
     (0x0000, 0x001f),
     (0x007f, 0x009f),
@@ -183,7 +183,7 @@ fn positive() -> Vec<Vector> {
     ]
 }
 
-/// The characters right before and behind a range; there is none before U+0000.
+/// Returns the characters just before and after a range. There is none before U+0000.
 fn around(first: u32, last: u32) -> impl Iterator<Item = char> {
     let before = first.checked_sub(1);
     before.into_iter().chain([last + 1]).filter_map(char::from_u32)
@@ -194,7 +194,7 @@ fn forbidden_characters() -> Vec<Vector> {
     let mut vectors = Vec::new();
     for (first, last) in FORBIDDEN {
         for code in if first == last { vec![first] } else { vec![first, last] } {
-            // These have vectors among the broken rules.
+            // Already covered by the vectors for broken rules.
             if [0x0000, 0x200b, 0x202e].contains(&code) {
                 continue;
             }

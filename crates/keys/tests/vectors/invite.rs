@@ -159,7 +159,7 @@ fn positive() -> Vec<Vector> {
     ]
 }
 
-/// The letters of `text` with one of `characters` behind each from the second on.
+/// Inserts one of `characters` after each letter of `text`, starting at the second.
 fn between(text: &str, characters: &[char]) -> String {
     let mut made = String::new();
     for (i, letter) in text.chars().enumerate() {

@@ -454,7 +454,7 @@ fn mailbox() -> MailboxSecret {
     MailboxSecret::from_seed([2; 32])
 }
 
-/// The identity's signature over bytes as they are.
+/// Signs raw bytes with the identity key.
 fn ed25519_sign(bytes: &[u8]) -> [u8; 64] {
     use ed25519_dalek::{Signer, SigningKey};
     SigningKey::from_bytes(identity().seed()).sign(bytes).to_bytes()

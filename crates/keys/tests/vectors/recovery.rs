@@ -57,7 +57,7 @@ fn run(vector: &Vector) -> Outcome {
     }
 }
 
-/// The recovery key of the code of sixteen such bytes, by the formula of the document.
+/// Derives the recovery key for a code of sixteen `seed` bytes, using the formula in the spec.
 fn recovery_key(seed: u8) -> SigningKey {
     SigningKey::from_bytes(&hash::labelled(b"tortalk/v1/recovery-seed\0", &[&[seed; 16]]))
 }
@@ -67,7 +67,7 @@ fn recovery_hash(seed: u8) -> [u8; 32] {
     hash::labelled(b"tortalk/v1/recovery-hash\0", &[key.as_bytes()])
 }
 
-/// A statement as bytes, so that every field can be wrong and the signature still right.
+/// A raw statement, which can have invalid fields and a valid signature.
 #[derive(Clone)]
 struct RawStatement {
     layout: u8,
@@ -79,7 +79,7 @@ struct RawStatement {
 }
 
 impl RawStatement {
-    /// That the identity of the seed `to` takes the place of that of `from`.
+    /// Creates a statement that the identity of seed `to` succeeds that of seed `from`.
     fn moves(from: u8, to: u8) -> Self {
         Self {
             layout: 1,

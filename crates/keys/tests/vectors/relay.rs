@@ -100,7 +100,7 @@ fn signature(vector: &Vector) -> Signature {
     Signature::from_bytes(vector.array("signature"))
 }
 
-/// Numbers of 64 bits stand as 8 bytes, since not every JSON reader is exact.
+/// Reads a 64-bit number. These are encoded as 8 bytes because some JSON parsers lose precision.
 fn number(vector: &Vector, name: &str) -> u64 {
     u64::from_be_bytes(vector.array(name))
 }

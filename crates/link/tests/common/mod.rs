@@ -1,6 +1,5 @@
-//! What the tests of this crate share: a peer written by hand and a pair of
-//! machines back to back.
-#![allow(dead_code, unreachable_pub)] // Each test file uses its part.
+//! Shared test helpers: a hand-written peer and a pair of connected links.
+#![allow(dead_code, unreachable_pub)] // Each test file uses a subset.
 
 pub mod raw;
 
@@ -16,8 +15,8 @@ use tortalk_wire::Frame;
 
 pub const START: MonoMillis = MonoMillis(1_000_000);
 
-/// The twelve well-known encodings of points of low order: canonical or not,
-/// with and without the bit that X25519 ignores.
+/// The twelve well-known encodings of low-order points: canonical or not, with and without the bit
+/// that X25519 ignores.
 pub const LOW_ORDER: [&str; 12] = [
     "0000000000000000000000000000000000000000000000000000000000000000",
     "0100000000000000000000000000000000000000000000000000000000000000",
@@ -33,7 +32,7 @@ pub const LOW_ORDER: [&str; 12] = [
     "dbffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff",
 ];
 
-/// A person on a device in a start, all from one small number.
+/// Derives an identity, device id and instance id from `n`.
 pub fn person(n: u8) -> LinkSelf {
     LinkSelf {
         identity: Arc::new(IdentitySecret::from_seed([n; 32])),
@@ -42,7 +41,7 @@ pub fn person(n: u8) -> LinkSelf {
     }
 }
 
-/// Randomness that is exactly one ephemeral key.
+/// Entropy source that yields exactly one ephemeral key.
 pub struct OneKey(pub [u8; 32]);
 
 impl Entropy for OneKey {
@@ -59,12 +58,12 @@ pub fn responder(n: u8) -> Link {
     Link::responder(person(n), AUTH_TIMEOUT, START, &mut Seeded::new(u64::from(n)))
 }
 
-/// Everything that happened.
+/// Drains all events.
 pub fn events(link: &mut Link) -> Vec<LinkEvent> {
     std::iter::from_fn(|| link.next_event()).collect()
 }
 
-/// Only the frames; panics on anything else.
+/// Drains all events as frames. Panics on any other event.
 pub fn frames(link: &mut Link) -> Vec<Frame> {
     let frame = |event| match event {
         LinkEvent::Frame(frame) => frame,
@@ -81,7 +80,7 @@ pub fn is_authenticated(link: &mut Link) -> Option<PeerAuth> {
     }
 }
 
-/// Moves everything from one end to the other, `piece` bytes at a time.
+/// Delivers all output of `from` to `to`, `piece` bytes at a time.
 pub fn pass(from: &mut Link, to: &mut Link, piece: usize) -> Result<usize, LinkError> {
     let bytes = from.take_output();
     for piece in bytes.chunks(piece.max(1)) {
@@ -90,7 +89,7 @@ pub fn pass(from: &mut Link, to: &mut Link, piece: usize) -> Result<usize, LinkE
     Ok(bytes.len())
 }
 
-/// Two ends that are up, without events left.
+/// Returns two connected links that are up and have no pending events.
 pub fn pair() -> (Link, Link) {
     let (mut a, mut b) = (initiator(1), responder(2));
     for _ in 0..4 {

@@ -1,6 +1,5 @@
-//! One end of a link written by hand from spec/link.md, which can also do what
-//! no honest node does. It shares neither `snow` nor the resolver with the
-//! machine, so that both are checked against each other.
+//! A link peer hand-written from spec/link.md, which can also misbehave. It uses neither `snow` nor
+//! the crate's resolver, so the two implementations cross-check each other.
 
 use blake2::{Blake2b512, Digest as _};
 use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
@@ -10,7 +9,7 @@ use tortalk_link::LinkSelf;
 use tortalk_wire::{Auth, Frame};
 use x25519_dalek::{PublicKey, StaticSecret};
 
-/// An end of a link that keeps to no rule by itself.
+/// A link peer that enforces no rules.
 pub struct Raw {
     pub role: Role,
     secret: StaticSecret,
@@ -56,7 +55,7 @@ impl Raw {
         PublicKey::from(&self.secret).to_bytes()
     }
 
-    /// The first message, with its length.
+    /// Returns the first message, with its length prefix.
     pub fn message_1(&mut self, payload: &[u8]) -> Vec<u8> {
         let share = self.share();
         self.message_1_with(share, payload)
@@ -69,7 +68,7 @@ impl Raw {
         prefixed(&[&share, payload].concat())
     }
 
-    /// Reads the first message, without its length.
+    /// Reads the first message, without its length prefix.
     pub fn read_1(&mut self, message: &[u8]) {
         self.their_share = message[..32].try_into().expect("a share");
         let payload = message[32..].to_vec();
@@ -78,7 +77,7 @@ impl Raw {
         self.initiator_payload = payload;
     }
 
-    /// The second message, with its length.
+    /// Returns the second message, with its length prefix.
     pub fn message_2(&mut self, payload: &[u8]) -> Vec<u8> {
         let share = self.share();
         self.message_2_with(share, payload)
@@ -94,8 +93,8 @@ impl Raw {
         prefixed(&[&share[..], &sealed].concat())
     }
 
-    /// The second message of one who sent a share of low order, and so knows
-    /// what the exchange gives on the other side.
+    /// Returns the second message of a peer that sends a low-order share and therefore knows the
+    /// resulting shared secret.
     pub fn message_2_with_zero_secret(&mut self, share: [u8; 32], payload: &[u8]) -> Vec<u8> {
         self.mix_hash(&share);
         let (_, key) = hkdf(&self.chain, &[0; 32]);
@@ -103,7 +102,7 @@ impl Raw {
         prefixed(&[&share[..], &seal(&key, 0, &self.hash, payload)].concat())
     }
 
-    /// Reads the second message, without its length.
+    /// Reads the second message, without its length prefix.
     pub fn read_2(&mut self, message: &[u8]) -> Vec<u8> {
         self.their_share = message[..32].try_into().expect("a share");
         self.mix_hash(&message[..32]);
@@ -115,14 +114,14 @@ impl Raw {
         payload
     }
 
-    /// A record, with its length.
+    /// Encrypts a record, with its length prefix.
     pub fn record(&mut self, plain: &[u8]) -> Vec<u8> {
         let sealed = seal(&self.send.key, self.send.counter, &[], plain);
         self.send.counter += 1;
         prefixed(&sealed)
     }
 
-    /// The plaintext of each record in `stream`.
+    /// Decrypts each record in `stream`.
     pub fn read_records(&mut self, stream: &[u8]) -> Vec<Vec<u8>> {
         let mut plains = Vec::new();
         for record in messages(stream) {
@@ -133,12 +132,12 @@ impl Raw {
         plains
     }
 
-    /// An honest `Auth` frame.
+    /// Returns a valid `Auth` frame.
     pub fn auth(&self, who: &LinkSelf) -> Auth {
         self.auth_as(self.role, who, &who.identity)
     }
 
-    /// An `Auth` frame whose signature is for `role` and by `signer`.
+    /// Returns an `Auth` frame signed by `signer` for `role`.
     pub fn auth_as(&self, role: Role, who: &LinkSelf, signer: &IdentitySecret) -> Auth {
         let claim = AuthClaim {
             identity: who.identity.public(),
@@ -160,7 +159,7 @@ impl Raw {
         self.record(&auth)
     }
 
-    /// Whether `auth` is a true one of the other end.
+    /// Returns true if `auth` is valid for the other side.
     pub fn accepts(&self, auth: &Auth) -> bool {
         let claim = AuthClaim {
             identity: auth.identity,
@@ -208,7 +207,7 @@ pub fn prefixed(message: &[u8]) -> Vec<u8> {
     [&length.to_be_bytes()[..], message].concat()
 }
 
-/// The messages of a stream, without their lengths.
+/// Splits a stream into messages, without their length prefixes.
 pub fn messages(mut stream: &[u8]) -> Vec<Vec<u8>> {
     let mut out = Vec::new();
     while let Some((length, rest)) = stream.split_first_chunk::<2>() {

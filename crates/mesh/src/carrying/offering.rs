@@ -1,4 +1,4 @@
-//! The giver's side of spreading: what is offered, and what is given to whom.
+//! The giver's side of spreading: offering envelopes and handing out copies.
 
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::SPREAD_ENTRIES_MAX;
@@ -15,13 +15,13 @@ use crate::ready::LinkAction;
 use crate::step::Step;
 use crate::write::{HeldEnvelope, Purpose};
 
-/// Ids of held envelopes that are read at once.
+/// Page size for reading the ids of held envelopes.
 const PAGE: usize = 512;
-/// Of what there was no room for, so much is looked at when there is some.
+/// Maximum stalled envelopes retried each time capacity becomes available.
 const UNSTALLED: usize = 16;
 
 impl Carrying {
-    /// The peer wants some of what it was offered.
+    /// Handles the peer's request for offered envelopes.
     pub(crate) fn wanted_by_peer<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -43,17 +43,17 @@ impl Carrying {
         }
     }
 
-    /// A spread has its answer: the next one who wants a copy may have it.
+    /// Completes a spread, so that the next requester can get a copy.
     pub(crate) fn spread_answered(&mut self, id: EnvelopeId, acknowledged_on: Option<LinkId>) {
         self.spreading.remove(&id);
         self.to_serve.insert(id);
-        // Who has it is known to the store from now on.
+        // From now on the store records that the peer has it.
         if let Some(spread) = acknowledged_on.and_then(|link| self.on.get_mut(&link)) {
             spread.offered.remove(&id);
         }
     }
 
-    /// The peer takes nothing more to carry until then.
+    /// Defers a spread because the peer accepts nothing to carry until `at`.
     pub(crate) fn spread_later(&mut self, link: LinkId, id: EnvelopeId, at: MonoMillis) {
         if let Some(spread) = self.on.get_mut(&link) {
             spread.retry_at = Some(at);
@@ -62,7 +62,7 @@ impl Carrying {
         }
     }
 
-    /// There is room on a link again.
+    /// Requeues stalled envelopes when a link has capacity again.
     pub(crate) fn serve_stalled(&mut self, link: LinkId) {
         let Some(spread) = self.on.get_mut(&link) else { return };
         if spread.retry_at.is_some() {
@@ -74,7 +74,7 @@ impl Carrying {
         }
     }
 
-    /// More copies of an envelope may be made than before.
+    /// Reoffers an envelope whose copy allowance has increased.
     pub(crate) fn may_be_copied_again(&mut self, id: EnvelopeId) {
         self.to_serve.insert(id);
         self.on.values_mut().for_each(|spread| spread.backlog = true);
@@ -82,7 +82,7 @@ impl Carrying {
 }
 
 impl Mesh {
-    /// Offers a new envelope to everybody who may carry it.
+    /// Offers a new envelope to every eligible carrier.
     pub(crate) fn offer_round(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         let id = held.envelope.id();
         for link_id in self.link_ids() {
@@ -99,12 +99,12 @@ impl Mesh {
         }
     }
 
-    /// Whether anything is given to somebody to be carried on.
+    /// Returns true if `peer` is eligible as a carrier.
     fn may_carry(&self, peer: &IdentityKey) -> bool {
         self.people.is_accepted(peer)
     }
 
-    /// Whether an envelope may be given to the peer of a link, to be carried on.
+    /// Returns true if the peer of `link` may be given this envelope to carry.
     fn may_spread(&self, held: &HeldEnvelope, link: LinkId, now: MonoMillis) -> bool {
         let Some(link) = self.links.get(&link) else { return false };
         let peer = link.peer.identity;
@@ -116,7 +116,7 @@ impl Mesh {
         if held.ttl == 0 {
             return false;
         }
-        // The contact of what we made is its recipient, of what we carry its giver.
+        // `contact` is the recipient of our own envelopes and the giver of carried ones.
         // req: CAR-06
         if held.contact == peer {
             return false;
@@ -125,7 +125,7 @@ impl Mesh {
         let card = self.people.get(&peer).and_then(|known| known.card.as_ref());
         let is_recipient = link.proved.contains(&mailbox)
             || card.is_some_and(|card| card.contact_mailbox() == Some(mailbox));
-        // What is ours to somebody whom the user has blocked goes nowhere.
+        // Never spread our own envelopes to a blocked recipient.
         let welcome = held.purpose == Purpose::Carried || self.people.is_accepted(&held.contact);
         if is_recipient || !welcome {
             return false;
@@ -137,7 +137,7 @@ impl Mesh {
         true
     }
 
-    /// Looks into the store for what links were not offered yet.
+    /// Scans the store for envelopes not yet offered on each link.
     pub(super) fn queue_backlogs<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -148,7 +148,7 @@ impl Mesh {
             };
             let peer = link.peer.identity;
             let Some(spread) = self.carrying.on.get_mut(&id) else { continue };
-            // Without a place nothing would come of going through all that is held.
+            // Skip the scan if the offer table is full.
             if !core::mem::take(&mut spread.backlog) || !spread.has_place() {
                 continue;
             }
@@ -168,7 +168,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Queues what may be offered of these; whether there is place for more.
+    /// Queues the eligible envelopes in `page`. Returns true if there is room for more.
     fn queue_page<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -193,7 +193,7 @@ impl Mesh {
         Ok(true)
     }
 
-    /// Sends each link what was gathered for it: offers and purge keys.
+    /// Sends each link its queued offers and purge keys.
     pub(super) fn send_bundles<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.mono;
         for id in self.link_ids() {
@@ -211,7 +211,7 @@ impl Mesh {
             while ids.len() < SPREAD_ENTRIES_MAX
                 && let Some(envelope_id) = spread.queue.pop_first()
             {
-                // What expired meanwhile is not offered.
+                // Skip envelopes that have expired in the meantime.
                 // req: CAR-11
                 if step.holds(&envelope_id)? {
                     spread.offered.insert(envelope_id, Offer::Offered);
@@ -237,7 +237,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Gives copies of what is wanted, each to one link at a time.
+    /// Hands out copies of requested envelopes, each to one link at a time.
     pub(super) fn serve_wants<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         for envelope_id in core::mem::take(&mut self.carrying.to_serve) {
             let on_its_way = self.carrying.spreading.contains_key(&envelope_id);
@@ -283,7 +283,7 @@ impl Mesh {
 }
 
 impl Link {
-    /// Whether anything may be asked of this link, or offered on it.
+    /// Returns true if envelopes may be offered or requested on this link.
     pub(super) const fn exchanges_offers(&self) -> bool {
         !self.is_retired()
     }
@@ -292,7 +292,7 @@ impl Link {
 fn shuffle(links: &mut [LinkId], entropy: &mut dyn Entropy) {
     for last in (1..links.len()).rev() {
         let random = u64::from_be_bytes(entropy::array(entropy));
-        // The bias of a remainder of 64 bits does not matter here.
+        // The modulo bias of a 64-bit value is negligible here.
         let other = usize::try_from(random % (last as u64 + 1)).unwrap_or(last);
         links.swap(last, other);
     }

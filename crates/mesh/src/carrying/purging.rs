@@ -1,4 +1,4 @@
-//! Forgetting envelopes that have arrived, and telling others to.
+//! Deleting delivered envelopes and propagating their purge keys.
 
 use std::collections::BTreeSet;
 
@@ -16,8 +16,8 @@ use crate::step::Step;
 use crate::write::{HeldEnvelope, Purpose, Write};
 
 impl Mesh {
-    /// Tells the peer of a link, with the next bundle, that an envelope has
-    /// arrived. One that is not told loses room until the envelope expires.
+    /// Queues a purge key for the link's next batch. A peer that misses it wastes storage until the
+    /// envelope expires.
     pub(crate) fn tell_purge(&mut self, link: LinkId, id: EnvelopeId, key: PurgeKey) {
         let accepted =
             self.links.get(&link).is_some_and(|l| self.people.is_accepted(&l.peer.identity));
@@ -28,7 +28,7 @@ impl Mesh {
         }
     }
 
-    /// Somebody shows keys: holders forget.
+    /// Handles purge keys from a peer by deleting the matching envelopes.
     pub(crate) fn purged_by_peer<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -65,7 +65,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Forgets an envelope that has arrived and tells those who have it too.
+    /// Deletes a delivered envelope and notifies its other holders.
     fn purge<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -75,12 +75,12 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let envelope_id = held.envelope.id();
         let mut holders = step.store.handed_to(&envelope_id)?;
-        // Of what we made the contact is the recipient, of what we carry the giver.
+        // `contact` is the recipient of our own envelopes and the giver of carried ones.
         match held.purpose {
             Purpose::Carried => holders.push(held.contact),
             Purpose::Message(_) | Purpose::Receipt => holders.retain(|who| *who != held.contact),
         }
-        // Otherwise nobody else has it whom we would have to answer later.
+        // Keep the key only if another holder may need it later.
         if !holders.is_empty() {
             let until = remember_until(held.envelope.header().expires_at, step.now.wall);
             let purge_key = Some(key.clone());
@@ -103,7 +103,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Tells contacts who have come what they missed.
+    /// Queues the purge keys that newly connected contacts have missed.
     pub(super) fn queue_owed_purges<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -125,7 +125,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Forgets an envelope of ours for which nothing more is to be done.
+    /// Deletes one of our own envelopes that needs no further action.
     pub(crate) fn purge_own<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

@@ -1,4 +1,4 @@
-//! Taking in what is for others: the checks of spec/carrying.md section 5.
+//! Admission of envelopes to carry: the checks of spec/carrying.md section 5.
 
 use tortalk_model::limits::{CARRY_AHEAD_MAX, EXPIRY_TOLERANCE, TTL_MAX};
 use tortalk_model::{Envelope, IdentityKey};
@@ -11,11 +11,11 @@ use crate::step::Step;
 use crate::verdict::Verdict;
 use crate::write::{HeldEnvelope, Purpose, Write};
 
-/// When somebody whose envelopes fill their share may try again.
+/// Retry delay for a giver that has exhausted its quota.
 const QUOTA_RETRY_AFTER_S: u32 = 600;
 
 impl Mesh {
-    /// An accepted contact hands over an envelope for a mailbox that is not ours.
+    /// Handles an envelope from an accepted contact for a mailbox that is not ours.
     pub(crate) fn carry<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -28,7 +28,7 @@ impl Mesh {
         // req: CAR-23
         let ttl = beside.ttl.min(TTL_MAX);
         if let Some(held) = step.envelope(&envelope_id)? {
-            // A liar who was faster must not hold it back.
+            // A malicious peer must not suppress spreading by sending a low `ttl` first.
             // req: CAR-19
             if held.purpose == Purpose::Carried && ttl > held.ttl {
                 step.write(Write::SetTtl { envelope_id, ttl });
@@ -72,7 +72,7 @@ impl Mesh {
         self.carrying.room.add(giver, len);
         step.write(Write::PutEnvelope(Box::new(held.clone())));
         for link in self.links.values_mut() {
-            // Its recipient may be here.
+            // The recipient may be connected.
             link.backlog |= link.proved.contains(&envelope.header().mailbox);
         }
         self.offer_round(&held, step.now.mono);
@@ -81,7 +81,7 @@ impl Mesh {
     }
 }
 
-/// What travels beside an envelope.
+/// The `ttl` and stamp that accompany an envelope.
 pub(crate) struct Beside {
     ttl: u8,
     stamp: Vec<u8>,

@@ -1,4 +1,4 @@
-//! The taker's side of spreading: what of an offer is wanted, and of whom.
+//! The taker's side of spreading: choosing which offers to request, and from which peer.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -14,16 +14,16 @@ use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
 
-/// Entries of wants that have ended which the queue may hold.
+/// Number of stale queue entries tolerated before compaction.
 const QUEUE_SLACK: usize = 1024;
 
-/// What we wanted and what did not come yet.
+/// Envelopes that we requested and have not received yet.
 #[derive(Default)]
 pub(super) struct Wants {
     open: BTreeMap<EnvelopeId, Want>,
-    /// How many of these are for each link.
+    /// Number of open requests per link.
     by_link: BTreeMap<LinkId, usize>,
-    /// In the order of time; an entry counts only if it is in `open` too.
+    /// Requests in time order. An entry is stale unless it is also in `open`.
     queue: VecDeque<(MonoMillis, EnvelopeId)>,
 }
 
@@ -67,7 +67,7 @@ impl Wants {
         self.queue.front().map(|(since, _)| *since + WANT_LIFE)
     }
 
-    /// What has waited too long.
+    /// Removes and returns the requests that have timed out.
     fn expired(&mut self, now: MonoMillis) -> Vec<EnvelopeId> {
         let mut ids = Vec::new();
         while let Some((since, id)) = self.queue.front().copied()
@@ -93,14 +93,14 @@ impl Wants {
 }
 
 impl Carrying {
-    /// An envelope came, from wherever: it is not waited for any more.
+    /// Ends the request for an envelope that has arrived from any source.
     pub(crate) fn has_come(&mut self, id: &EnvelopeId) {
         self.wants.end(id);
     }
 }
 
 impl Mesh {
-    /// The peer has envelopes that we might carry.
+    /// Handles the peer's offer of envelopes to carry.
     pub(crate) fn offered_by_peer<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -115,7 +115,7 @@ impl Mesh {
         if !in_budget {
             return Ok(());
         }
-        // The other link of a duplicate offers the same again.
+        // If this is a duplicate link, the surviving one repeats the offer.
         if !self.people.is_accepted(&peer)
             || self.links.get(&id).is_none_or(|l| !l.exchanges_offers())
         {
@@ -159,19 +159,19 @@ impl Mesh {
         Ok(())
     }
 
-    /// A link has ended on which envelopes were to come.
+    /// Moves a closed link's open requests to other links.
     pub(super) fn want_elsewhere<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
         let ids = self.carrying.wants.end_all_of(gone);
         self.want_of_others(step, &ids);
     }
 
-    /// Asks others for what did not come in time.
+    /// Moves timed-out requests to other links.
     pub(super) fn give_up_wants<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let ids = self.carrying.wants.expired(step.now.mono);
         self.want_of_others(step, &ids);
     }
 
-    /// Wants envelopes of links that offered them too.
+    /// Requests envelopes from other links that also offered them.
     // req: CAR-14
     fn want_of_others<R: Read>(&mut self, step: &mut Step<'_, R>, ids: &[EnvelopeId]) {
         // req: CAR-37

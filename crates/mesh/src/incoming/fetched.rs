@@ -1,4 +1,5 @@
-//! Taking in an envelope that a relay had: when it comes, and again if it could not be opened.
+//! Processing of envelopes pulled from a relay, including retries for those that could not be
+//! opened.
 
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{EnvelopeId, RelayKey};
@@ -12,9 +13,8 @@ use crate::relays::Fate;
 use crate::step::Step;
 
 impl Mesh {
-    /// Takes an envelope in that a relay had: the checks of spec/gossip.md, section
-    /// 6, where a relay is like a contact about mailboxes for contacts and like a
-    /// stranger about the other.
+    /// Processes an envelope pulled from a relay, with the checks of spec/gossip.md, section 6. The
+    /// relay is treated as a contact for contact mailboxes and as a stranger for the intro mailbox.
     // req: RLC-08
     pub(super) fn take_in_fetched<R: Read>(
         &mut self,
@@ -41,18 +41,18 @@ impl Mesh {
         // req: RLC-08
         if !self.people.is_accepted(&opened.sender()) {
             let verdict = self.take_request(step, Bringer::Relay(relay), envelope, &opened)?;
-            // There is no telling a relay to come again.
+            // A relay cannot be asked to retry.
             // req: RLC-10
             let again = matches!(verdict.result, AckResult::Refused(RefusalReason::Quota));
             return Ok(if again { Fate::NoPlace } else { Fate::Done });
         }
-        // A relay cannot be told to wait. What is refused, its origin leaves there again, since
-        // no receipt comes.
+        // A relay cannot be asked to wait. If the envelope is rejected, its origin gets no receipt
+        // and deposits it again.
         self.deliver_from(step, envelope, &opened)?;
         Ok(Fate::Done)
     }
 
-    /// Tries everything that was kept: after a start, and with other keys.
+    /// Retries all unopened envelopes. Called at startup and when the keys change.
     pub(crate) fn open_what_was_kept<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -64,7 +64,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Tries what waits for the budget for strangers, as far as that goes.
+    /// Retries envelopes deferred by the rate limit for strangers, as far as the limit allows.
     pub(crate) fn open_within_budget<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -84,7 +84,7 @@ impl Mesh {
         id: EnvelopeId,
     ) -> Result<Fate, R::Error> {
         let Some(envelope) = step.store.unopened_envelope(&id)? else {
-            // It has expired, or comes with the writes of this step.
+            // It has expired, or is among this step's pending writes.
             return Ok(Fate::Done);
         };
         let relay = self.relays.kept_from(&envelope);

@@ -1,4 +1,4 @@
-//! Links that come and go, and the frames on them.
+//! Handlers for link events and incoming frames.
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_model::MonoMillis;
@@ -14,7 +14,7 @@ use crate::read::Read;
 use crate::ready::Event;
 use crate::step::Step;
 
-/// A clock that differs by more than this is shown to the user.
+/// Clock skew above which the user is notified.
 const CLOCK_DIFFERENCE_SHOWN_MS: u64 = 3_600_000;
 
 impl Mesh {
@@ -29,7 +29,7 @@ impl Mesh {
     pub(crate) fn link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
         let Some(peer) = self.forget_link(step, id) else { return };
         self.end_carrying_on(step, id);
-        // What was for this peer alone may go round now.
+        // Envelopes reserved for this peer may now take indirect routes.
         self.carrying.look_for_offers_again();
         self.relays.came_or_went(&peer);
     }
@@ -41,7 +41,7 @@ impl Mesh {
         frame: Frame,
     ) -> Result<(), R::Error> {
         let Some(open) = self.links.get(&link) else {
-            return Ok(()); // It ended while this frame was on its way here.
+            return Ok(()); // The link closed in the meantime.
         };
         // req: GSP-43
         if open.is_closing() {
@@ -61,12 +61,12 @@ impl Mesh {
             Frame::Have(ids) => self.offered_by_peer(step, link, &ids)?,
             Frame::Want(ids) => self.carrying.wanted_by_peer(step, link, &ids),
             Frame::Purge(keys) => self.purged_by_peer(step, link, &keys)?,
-            // The link ends by itself; LinkDown follows.
+            // The link closes itself; `LinkDown` follows.
             Frame::Bye(bye) if bye.reason == ByeReason::Protocol => {
                 self.note_fault(link, step.now.mono);
             }
             Frame::Bye(_) => {}
-            Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // The link's own.
+            Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
         }
         Ok(())
     }
@@ -80,7 +80,7 @@ impl Mesh {
         if !self.people.is_accepted(&identity) {
             return;
         }
-        // Once on a link, or a liar would keep us signing.
+        // Only once per link, or a malicious peer could make us sign cards endlessly.
         if first {
             self.own_card_seen(step, CardKind::Contact, hello.your_card_seq);
         }
@@ -89,11 +89,11 @@ impl Mesh {
             step.ready.events.push(Event::ClockDiffers { contact: identity, offset_ms });
         }
         self.note_store(step, &identity, hello.store_id);
-        // The contact's clock may have made a key usable that seemed not to be.
+        // The contact's clock may show that a key we considered invalid is usable.
         self.messages.consider(&identity, Cause::Change);
     }
 
-    /// A card came in a frame on a link.
+    /// Handles a `Card` frame.
     fn peer_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -118,7 +118,7 @@ impl Mesh {
         };
         let for_contacts = card.contact().is_some();
         let name = card.called().to_owned();
-        // One for strangers must not hide that we were accepted.
+        // An intro card must not mask that the peer has accepted us.
         if link.card.as_ref().is_none_or(|held| card.supersedes(held)) {
             link.card = Some(card.clone());
         }
@@ -135,7 +135,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// The peer is ready to take envelopes.
+    /// Handles a `Pull` frame: the peer is ready to receive envelopes.
     fn pull(&mut self, id: LinkId, now: MonoMillis) {
         let Some(peer) = self.links.take_pull(id, now) else { return };
         self.carrying.look_for_offers_on(id);

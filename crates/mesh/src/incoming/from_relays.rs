@@ -1,4 +1,4 @@
-//! Relays that come and go, and what they say.
+//! Handlers for relay connection events and responses.
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_model::{MailboxKey, RelayKey};
@@ -11,7 +11,7 @@ use crate::relays::{Refusal, Registration};
 use crate::step::Step;
 
 impl Mesh {
-    /// A relay said something, or the connection with it changed.
+    /// Handles a relay response or connection state change.
     pub(crate) fn relay_input<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -78,14 +78,14 @@ impl Mesh {
             self.refresh_own_cards(step);
             self.ask_who_waits(step);
         }
-        // They found no mailbox of ours there, and would come again late.
+        // Contacts found no mailbox of ours there and would otherwise retry late.
         // req: RLC-29
         if is_back {
             self.relations.send_card_to_all(step);
         }
     }
 
-    /// What came of putting a card.
+    /// Handles the result of uploading a card.
     fn own_card_put<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -105,7 +105,7 @@ impl Mesh {
         }
     }
 
-    /// A contact's card was found in their drop.
+    /// Handles a contact's card fetched from their drop.
     fn dropped_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

@@ -1,4 +1,4 @@
-//! Taking an envelope in: every check of spec/gossip.md section 6, in its order.
+//! Processing of envelopes from links: the checks of spec/gossip.md section 6, in order.
 
 use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
@@ -20,18 +20,18 @@ use crate::step::Step;
 use crate::verdict::Verdict;
 use crate::write::{IncomingMessage, Write};
 
-/// Malformed envelopes that a link may bring before it is closed.
+/// Malformed envelopes allowed on a link before it is closed.
 const MALFORMED_MAX: u32 = 8;
-/// What a peer whose budget of openings is used up is told to wait.
+/// Retry delay for a peer that has hit the rate limit for opening envelopes.
 const BUSY_RETRY_AFTER_S: u32 = 1;
-/// What a contact is told to wait who has written too much.
+/// Retry delay for a contact that has exceeded its storage quota.
 const TOO_MUCH_RETRY_AFTER_S: u32 = 3600;
-/// What a stored message takes besides its bytes.
+/// Storage overhead charged per message.
 const STORED_BESIDE_BYTES: usize = 512;
 
 impl Mesh {
-    /// An envelope came in on a link. Its acknowledgement is made ready together
-    /// with the writes that it speaks of.
+    /// Handles an envelope received on a link. The acknowledgement is queued in the same step as
+    /// the writes it confirms.
     pub(super) fn receive<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -48,7 +48,7 @@ impl Mesh {
             Err(_) => self.malformed(step, id),
         };
         if self.links.get(&id).is_none_or(Link::is_closing) {
-            return Ok(()); // Nothing is answered after a Bye.
+            return Ok(()); // No replies after a Bye.
         }
         let ack = Ack {
             id: envelope_id,
@@ -87,8 +87,8 @@ impl Mesh {
         let mailbox = envelope.header().mailbox;
         let proved = mailbox == self.keyring.intro_mailbox.public()
             || (accepted && self.contact_mailboxes(step.now).any(|ours| ours.public() == mailbox));
-        // A mailbox that we have not proved to a stranger is like any other that is
-        // not ours: otherwise they could find out whose it is.
+        // Treat a mailbox that we have not proved to a stranger as foreign, or they could probe who
+        // owns it.
         // req: GSP-24, CAR-01
         if !proved && !accepted {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
@@ -103,7 +103,7 @@ impl Mesh {
         }
         // req: GSP-25
         if seen {
-            // Whoever sends it again may lack its receipt.
+            // The sender may be retrying because it lacks the receipt.
             if let Ok(opened) = self.open(envelope)
                 && self.people.is_accepted(&opened.sender())
             {
@@ -122,15 +122,15 @@ impl Mesh {
             Err(OpenError::UnknownSuite(_) | OpenError::OtherKey) => {
                 return Ok(Verdict::refused(RefusalReason::UnknownKey));
             }
-            // A contact may be carrying it and cannot know; a link with an honest one
-            // is worth more than what a liar gave it.
+            // The contact may only be carrying the envelope and cannot validate it. Do not drop an
+            // honest carrier's link over an attacker's envelope.
             // req: LIM-08
             Err(_) if accepted => return Ok(Verdict::refused(RefusalReason::Malformed)),
             Err(_) => return Ok(self.malformed(step, id)),
         };
-        // The sender of the words, not the one who brought them, has to be a
-        // contact; who is none, or is blocked, sees no difference to a mailbox
-        // that does not exist. Others may ask to be one.
+        // The message's sender, not the peer that delivered it, must be a contact. Strangers and
+        // blocked users get the same response as for an unknown mailbox, except that strangers may
+        // send a contact request.
         // req: GSP-26
         if !self.people.is_accepted(&opened.sender()) {
             let bringer = Bringer::Peer { identity: peer, address };
@@ -143,8 +143,7 @@ impl Mesh {
         Ok(verdict)
     }
 
-    /// Delivers what was in an envelope. Unless that is refused, the envelope is known from then
-    /// on.
+    /// Delivers an opened message and, unless it is rejected, records its envelope as seen.
     pub(super) fn deliver_from<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -160,7 +159,8 @@ impl Mesh {
         Ok(verdict)
     }
 
-    /// Whoever carried an envelope here may forget it; its sender gets a receipt.
+    /// Sends the purge key to the peer if it carried the envelope. The sender gets a receipt
+    /// instead.
     // req: CAR-25, CAR-26
     fn purge_backwards(&mut self, id: LinkId, envelope_id: EnvelopeId, opened: &OpenedMessage) {
         let peer = self.links.get(&id).map(|link| link.peer.identity);
@@ -219,7 +219,7 @@ impl Mesh {
         self.store_message(step, opened);
         self.note_chain(step, opened)?;
         self.messages.confirm(opened);
-        // Whoever asks lacks our card, whatever they had before.
+        // A requester lacks our card, even if they had it before.
         // req: REQ-24
         if matches!(opened.body(), Body::ContactRequest { .. }) {
             self.send_accept(step, &opened.sender(), opened.message_id());
@@ -230,8 +230,8 @@ impl Mesh {
         Ok(Verdict::STORED)
     }
 
-    /// Whether a contact has written so little lately that this is stored, too. Their device
-    /// goes on with what is not.
+    /// Charges the message to its sender's storage quota and returns true if it fits. The sender's
+    /// device retries rejected messages.
     fn may_be_stored<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) -> bool {
         let contact = opened.sender();
         let Some(known) = self.people.get_mut(&contact) else { return true };
@@ -263,7 +263,8 @@ impl Mesh {
         }
     }
 
-    /// Takes the card in a contact's message, if it is one: the message counts in any case.
+    /// Accepts the card in a contact's message if it is valid. The message itself is accepted
+    /// either way.
     // req: GSP-51
     fn take_sealed_card<R: Read>(
         &mut self,
@@ -280,8 +281,7 @@ impl Mesh {
     }
 }
 
-/// Whether people see it: what is part of a conversation, and what somebody says
-/// who asks to be a contact.
+/// Returns true if the body is shown to the user: conversation content and contact requests.
 fn is_shown(body: &Body) -> bool {
     body.is_user_visible() || matches!(body, Body::ContactRequest { .. })
 }

@@ -1,4 +1,4 @@
-//! What somebody wrote who is no contact: every check of a request (spec/contacts.md), in its
+//! Processing of messages from non-contacts: the contact request checks of spec/contacts.md, in
 //! order.
 
 use core::net::IpAddr;
@@ -22,18 +22,18 @@ use crate::step::Step;
 use crate::verdict::Verdict;
 use crate::write::Write;
 
-/// Who brought an envelope.
+/// The source from which an envelope was received.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Bringer {
     /// The peer of a link.
     Peer { identity: IdentityKey, address: IpAddr },
-    /// A relay, from its queue.
+    /// A relay's queue.
     Relay(RelayKey),
 }
 
 impl Mesh {
-    /// Takes in what somebody wrote who is no accepted contact: a contact request
-    /// or nothing.
+    /// Handles a message from a sender who is not an accepted contact. Only contact requests are
+    /// accepted.
     pub(super) fn take_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -69,7 +69,7 @@ impl Mesh {
         let Some(card) = card.filter(|card| card.contact().is_some()) else {
             return Ok(Verdict::refused(RefusalReason::Malformed));
         };
-        // A contact may have another identity, and is none who has to ask.
+        // The sender may be an existing contact with a new identity, who needs no request.
         // req: REQ-40
         self.follow(step, &card)?;
         if self.people.is_accepted(&sender) {
@@ -92,7 +92,7 @@ impl Mesh {
         let lately = before.is_some_and(|before| {
             !has_passed(before.received_at, REQUEST_AGAIN_AFTER, step.now.wall)
         });
-        // Each leaves an id that is remembered for two weeks.
+        // Each request leaves an id that is stored for two weeks.
         // req: REQ-32
         if lately {
             let seconds = u32::try_from(REQUEST_AGAIN_AFTER.as_secs()).unwrap_or(u32::MAX);
@@ -113,16 +113,16 @@ impl Mesh {
             signed_hash: opened.signed_hash(),
             sent_at: opened.sent_at(),
             received_at: step.now.wall,
-            // A newer one must not free a place of the source of the first.
+            // A replacement must not free a slot of the original request's source.
             source: before.map_or(source, |before| before.source),
         };
         step.write(Write::PutRequest(Box::new(request.clone())));
         let until = remember_until(envelope.header().expires_at, step.now.wall);
-        // Nobody is told to forget it before the user has decided.
+        // Send no purge until the user has decided.
         let envelope_id = envelope.id();
         step.write(Write::Seen { envelope_id, until, purge_key: None });
         step.ready.events.push(Event::ContactRequest(Box::new(request.clone())));
-        // Who does not take their receipts has no more made.
+        // Stop creating receipts for a sender that does not collect them.
         let receipts = step.store.pending_for(&sender, None, REQUEST_RECEIPTS_MAX)?.len();
         // req: REQ-19
         if self.config.request_receipts && receipts < REQUEST_RECEIPTS_MAX {

@@ -1,4 +1,4 @@
-//! Which links are kept: policy, duplicates, and how a link ends.
+//! Link admission policy, duplicate resolution and closing.
 
 use core::time::Duration;
 
@@ -16,14 +16,14 @@ use crate::read::Read;
 use crate::ready::LinkAction;
 use crate::step::Step;
 
-/// A duplicate finishes what is unacknowledged within this time.
+/// Time allowed for a duplicate link to drain its unacknowledged envelopes.
 pub(crate) const RETIRE_MAX: Duration = Duration::from_secs(5);
 
-/// A peer that acknowledges nothing of what it was handed for so long is not going to.
+/// Timeout for a peer that acknowledges none of its outstanding envelopes.
 pub(crate) const ACK_PATIENCE: Duration = Duration::from_secs(60);
 
 impl Links {
-    /// Keeps one of two links with the same device of the same person.
+    /// Retires one of two links to the same device of the same user.
     pub(super) fn retire_duplicate(&mut self, now: MonoMillis, new: LinkId) {
         let Some(newest) = self.get(&new) else { return };
         let other = self.values().find(|link| {
@@ -36,12 +36,12 @@ impl Links {
         let over_tor = other.is_over_tor() || newest.is_over_tor();
         // req: TOR-51
         let young = if over_tor { LINK_YOUNG_OVER_TOR } else { LINK_YOUNG };
-        // Only two links of the same two processes can have been dialled at once;
-        // whoever started anew has no other link than the newer.
+        // A simultaneous dial is possible only between the same two processes. A restarted peer has
+        // only the newer link.
         let at_once = other.peer.instance_id == newest.peer.instance_id
             && other.own == newest.own
             && now.since(other.up_at) < young;
-        // Both ends see the same initiators and hashes, in whatever order.
+        // Both sides compute the same ranking, whichever link came up first.
         let rank = |link: &Link| (link.initiator(), link.handshake_hash);
         // req: GSP-05, GSP-42
         let mut keep_other = at_once && (rank(other) < rank(newest));
@@ -66,8 +66,8 @@ impl Links {
         }
     }
 
-    /// Ends links whose peers take envelopes and never answer: another link, a carrier or
-    /// a relay may bring them there.
+    /// Closes links whose peers never acknowledge envelopes, so that another link, a carrier or a
+    /// relay can deliver them.
     // req: GSP-45
     pub(crate) fn close_silent_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
@@ -77,7 +77,7 @@ impl Links {
         }
     }
 
-    /// Says `Bye`. Nothing that the peer sends on this link counts any more.
+    /// Sends `Bye` and ignores further frames on the link.
     pub(crate) fn close<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, reason: ByeReason) {
         if let Some(link) = self.get_mut(&id) {
             link.close(step, reason);
@@ -86,12 +86,12 @@ impl Links {
 }
 
 impl Mesh {
-    /// Why a link is not wanted, as the action that ends it.
+    /// Returns the action that closes `link` if policy rejects it.
     pub(super) fn refuses(&self, link: &Link) -> Option<LinkAction> {
         let identity = link.peer.identity;
         let contact = self.people.is_accepted(&identity);
         let by_policy = match link.role {
-            // Whoever is turned away here learns nothing, not even who we are.
+            // A peer rejected here learns nothing, not even our identity.
             Role::Responder => LinkAction::Drop(link.id),
             Role::Initiator => LinkAction::Close(link.id, ByeReason::Policy),
         };
@@ -125,7 +125,7 @@ impl Mesh {
         if !contact && strangers >= STRANGER_LINKS_MAX {
             return Some(by_policy);
         }
-        // A link of the same device is no further one: it takes the other's place.
+        // A link from the same device replaces the old one, so it does not count.
         let others = self.links.values().filter(|other| {
             !other.is_retired()
                 && other.peer.identity == identity
@@ -138,14 +138,14 @@ impl Mesh {
         None
     }
 
-    /// Ends a link because of what its peer did.
+    /// Closes a link because its peer violated the protocol.
     pub(crate) fn protocol_fault<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
         self.note_fault(id, step.now.mono);
         self.links.close(step, id, ByeReason::Protocol);
     }
 
-    /// A link ends for a fault of the protocol, whichever side found it: dialling
-    /// again would most likely end so, too.
+    /// Records a protocol error detected by either side and backs off, since a redial would
+    /// probably fail the same way.
     pub(crate) fn note_fault(&mut self, id: LinkId, now: MonoMillis) {
         let Some(link) = self.links.get_mut(&id).filter(|link| !link.is_closing()) else { return };
         link.at_fault = true;

@@ -1,4 +1,4 @@
-//! Direct first: while its recipient is linked, an envelope is for nobody else.
+//! Direct-first policy: an envelope whose recipient is linked goes only to that recipient at first.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -8,11 +8,11 @@ use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
 use super::Links;
 use crate::write::{HeldEnvelope, Purpose};
 
-/// Since when envelopes of ours wait for their linked recipient alone.
+/// Start times of the direct-first periods of our envelopes.
 #[derive(Default)]
 pub(super) struct DirectFirst {
     since: BTreeMap<EnvelopeId, MonoMillis>,
-    /// In the order of time; an entry counts only if it is in `since` too.
+    /// Periods in time order. An entry is stale unless it is also in `since`.
     queue: VecDeque<(MonoMillis, EnvelopeId)>,
 }
 
@@ -27,7 +27,7 @@ impl DirectFirst {
         self.since.remove(id);
     }
 
-    /// Whether some envelope's time is over; forgets those.
+    /// Removes expired periods. Returns true if there were any.
     fn wake(&mut self, now: MonoMillis) -> bool {
         let mut over = false;
         while let Some((since, id)) = self.queue.front().copied()
@@ -44,15 +44,13 @@ impl DirectFirst {
 }
 
 impl Links {
-    /// Whether a held envelope may go other ways than to its recipient directly:
-    /// to carriers, and to relays (CAR-15).
+    /// Returns true if a held envelope may be sent indirectly, through carriers or relays (CAR-15).
     pub(crate) fn may_go_round(&self, held: &HeldEnvelope, now: MonoMillis) -> bool {
         held.purpose == Purpose::Carried
             || self.goes_direct_until(&held.envelope.id(), &held.contact, now).is_none()
     }
 
-    /// Until when an envelope of ours is for its recipient alone, as things stand;
-    /// `None` when it is not.
+    /// Returns the current end of an envelope's direct-first period, or `None` if it is not in one.
     pub(crate) fn goes_direct_until(
         &self,
         id: &EnvelopeId,
@@ -67,8 +65,8 @@ impl Links {
         (now < until).then_some(until)
     }
 
-    /// From now on an envelope of ours is for its recipient alone for a while, if
-    /// the recipient is here: it is new, was handed over, or was stored there.
+    /// Starts the direct-first period of one of our envelopes if its recipient is linked. Called
+    /// when the envelope is created, handed over or stored by the recipient.
     pub(crate) fn direct_first(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         let is_here = self.values().any(|link| link.peer.identity == held.contact);
         if is_here && held.purpose != Purpose::Carried {
@@ -76,17 +74,18 @@ impl Links {
         }
     }
 
-    /// As above, about an envelope of ours whose recipient is here.
+    /// Starts the direct-first period of one of our envelopes whose recipient is known to be
+    /// linked.
     pub(crate) fn direct_first_for(&mut self, id: EnvelopeId, now: MonoMillis) {
         self.direct_first.start(id, now);
     }
 
-    /// An envelope is not held any more.
+    /// Removes an envelope that is no longer held.
     pub(crate) fn forget_envelope(&mut self, id: &EnvelopeId) {
         self.direct_first.forget(id);
     }
 
-    /// Whether something may go round from now on that might not before.
+    /// Returns true if a direct-first period has just ended.
     pub(crate) fn wake_direct_first(&mut self, now: MonoMillis) -> bool {
         let mut over = self.direct_first.wake(now);
         for link in self.values_mut() {

@@ -1,8 +1,7 @@
-//! When to send beacons and whom to dial (spec/discovery.md).
+//! Beacon scheduling and dial limits (spec/discovery.md).
 //!
-//! Both are small machines of their own: [`Beacons`] knows nothing of dials and
-//! [`Dials`] nothing of beacons. A beacon is an untrusted hint; all that it can
-//! cause is one bounded dial to the address that it came from.
+//! [`Beacons`] and [`Dials`] are independent state machines. A beacon is an untrusted hint: it can
+//! cause at most one rate-limited dial to its source address.
 
 use core::net::SocketAddr;
 use core::time::Duration;
@@ -20,22 +19,22 @@ mod instances;
 
 pub use instances::Instances;
 
-/// Beacons after an address became usable, counted from that moment.
+/// Offsets of the beacon burst after an address becomes usable.
 const QUICK: [Duration; 3] =
     [Duration::ZERO, Duration::from_millis(250), Duration::from_millis(1000)];
-/// The interval in a neighbourhood that has just changed.
+/// Beacon interval right after the set of neighbours has changed.
 const INTERVAL_MIN: Duration = Duration::from_secs(5);
-/// The interval in a neighbourhood that has been stable.
+/// Beacon interval once the set of neighbours is stable.
 const INTERVAL_MAX: Duration = Duration::from_secs(30);
-/// No two beacons that were not due by schedule are closer than this.
+/// Minimum spacing of unscheduled beacons.
 const EXTRA_INTERVAL: Duration = Duration::from_secs(1);
-/// Addresses whose last dial is remembered.
+/// Capacity of the per-address dial tables.
 const REMEMBERED_MAX: usize = 1024;
-/// A link that was lost this long ago may still seem good to its other end.
+/// How long the peer of a lost link may still consider it up.
 const LOST_FOR: Duration = Duration::from_secs(60);
 
-/// Strangers dial us for each beacon, and we them: one more because of the same address comes no
-/// sooner than this.
+/// Minimum interval between extra beacons triggered by one unrecognised address. Strangers dial us
+/// for each beacon, and we dial them.
 const HEARD_AGAIN_AFTER: Duration = Duration::from_secs(60);
 
 /// The schedule of our own beacons.
@@ -61,7 +60,7 @@ impl Default for Beacons {
 }
 
 impl Beacons {
-    /// An address of ours has become usable: three quick beacons.
+    /// Starts a burst of three beacons because a local address became usable.
     pub(crate) fn address_up(&mut self, now: MonoMillis) {
         self.quick_from = Some(now);
         self.quick_sent = 0;
@@ -69,36 +68,36 @@ impl Beacons {
         self.next = now;
     }
 
-    /// Somebody came or went: back to the short interval.
+    /// Resets to the short interval because a peer came or went.
     pub(super) fn neighbourhood_changed(&mut self, now: MonoMillis) {
         self.interval = INTERVAL_MIN;
         self.next = self.next.min(now + INTERVAL_MIN);
     }
 
-    /// The last link with a peer has ended: they may be starting again, and hear
-    /// this beacon before they may be dialled again (DSC-36).
+    /// Schedules an extra beacon after the last link to a peer closed. If the peer is restarting,
+    /// it receives the beacon before we may redial it (DSC-36).
     pub(super) fn peer_gone(&mut self, now: MonoMillis) {
         self.neighbourhood_changed(now);
         self.extra(now + EXTRA_INTERVAL);
     }
 
-    /// Whether an address of ours has become usable within the last seconds.
+    /// Returns true if a local address became usable in the last few seconds.
     pub(super) fn is_address_new(&self, now: MonoMillis) -> bool {
         self.quick_from.is_some_and(|from| now < from + INTERVAL_MIN)
     }
 
-    /// Asks for one beacon beside the schedule, at most one in a second.
+    /// Requests an unscheduled beacon, at most one per second.
     pub(super) fn extra(&mut self, now: MonoMillis) {
         let earliest = self.last.map_or(now, |last| last + EXTRA_INTERVAL);
         self.next = self.next.min(earliest.max(now));
     }
 
-    /// When the next beacon is due; the end of time before the first address.
+    /// Returns when the next beacon is due, or the maximum time if there is no address yet.
     pub(crate) const fn deadline(&self) -> MonoMillis {
         self.next
     }
 
-    /// Whether a beacon is to be sent now; notes that it was.
+    /// Returns true if a beacon is due, and schedules the next one.
     pub(crate) fn due(&mut self, now: MonoMillis, entropy: &mut dyn Entropy) -> bool {
         if now < self.next {
             return false;
@@ -119,38 +118,38 @@ impl Beacons {
     }
 }
 
-/// `interval` ± 20 %, so that neighbours do not fall into step.
+/// Applies ±20 % jitter so that neighbours do not synchronise.
 fn jittered(interval: Duration, entropy: &mut dyn Entropy) -> Duration {
     let [random] = entropy::array::<1>(entropy);
     interval * (8 * 255 + 4 * u32::from(random)) / (10 * 255)
 }
 
-/// Whom to dial and when.
+/// Dial rate limiting, backoff and known peer addresses.
 #[derive(Debug, Default)]
 pub(crate) struct Dials {
     last: BTreeMap<SocketAddr, MonoMillis>,
     in_flight: BTreeSet<SocketAddr>,
     answered: BTreeMap<SocketAddr, InstanceId>,
-    /// Where those who are linked can be dialled, as far as that is known.
+    /// Known listening addresses of linked peers.
     homes: BTreeMap<InstanceId, SocketAddr>,
-    /// Whose last link has ended lately, where they were, and when that was.
+    /// Recently lost peers, with their address and the time of loss.
     lost: Vec<(InstanceId, SocketAddr, MonoMillis)>,
     faults: BTreeMap<SocketAddr, Fault>,
-    /// Where nobody was recognised, and when we last had a beacon sent because of it.
+    /// Addresses whose responder was unrecognised, and when that last triggered a beacon.
     unrecognised: BTreeMap<SocketAddr, MonoMillis>,
 }
 
-/// The last link with an address that ended for a fault of the protocol.
+/// Backoff state of an address whose last link closed with a protocol error.
 #[derive(Debug)]
 struct Fault {
     at: MonoMillis,
-    /// How long the address is let alone.
+    /// Delay before the address may be redialled.
     wait: Duration,
 }
 
 impl Dials {
-    /// A dial to `address`, if the limits allow one now. So many are in progress over Tor
-    /// besides.
+    /// Returns a dial to `address` if the limits allow one. `over_tor` is the number of onion dials
+    /// in flight.
     pub(super) fn request(
         &mut self,
         address: SocketAddr,
@@ -182,17 +181,17 @@ impl Dials {
         Some(Dial { address, audience: Audience::Anyone })
     }
 
-    /// Dials in progress, those over Tor left out.
+    /// Returns the number of dials in flight, excluding onion dials.
     pub(super) fn in_flight(&self) -> usize {
         self.in_flight.len()
     }
 
-    /// A dial has ended, in a link or in nothing.
+    /// Records that a dial has finished, successfully or not.
     pub(crate) fn ended(&mut self, address: SocketAddr) {
         self.in_flight.remove(&address);
     }
 
-    /// A dial to `address` was answered by this instance.
+    /// Records the instance that answered a dial to `address`.
     pub(crate) fn answered(&mut self, address: SocketAddr, instance_id: InstanceId) {
         if self.answered.len() >= REMEMBERED_MAX {
             self.answered.clear();
@@ -201,14 +200,14 @@ impl Dials {
         self.lives_at(instance_id, address);
     }
 
-    /// Somebody who is linked can be dialled there.
+    /// Records the listening address of a linked peer.
     pub(super) fn lives_at(&mut self, instance_id: InstanceId, address: SocketAddr) {
         if self.homes.len() < REMEMBERED_MAX || self.homes.contains_key(&instance_id) {
             self.homes.insert(instance_id, address);
         }
     }
 
-    /// The last link with this instance has ended.
+    /// Records that the last link to this instance has closed.
     pub(crate) fn lost(&mut self, instance_id: InstanceId, now: MonoMillis) {
         self.lost.retain(|&(_, _, at)| now < at + LOST_FOR);
         if let Some(address) = self.homes.remove(&instance_id) {
@@ -216,8 +215,8 @@ impl Dials {
         }
     }
 
-    /// Whom to look for where they were, because our own address is another one or was away
-    /// for a while: each once.
+    /// Takes the recently lost peers and their addresses, to redial each once after our own address
+    /// changed or came back.
     pub(super) fn take_lost(&mut self, now: MonoMillis) -> Vec<(InstanceId, SocketAddr)> {
         let lost = core::mem::take(&mut self.lost).into_iter();
         lost.filter(|&(_, _, at)| now < at + LOST_FOR)
@@ -225,10 +224,9 @@ impl Dials {
             .collect()
     }
 
-    /// A link that was dialled at `address` and up since `up_at` ends for a fault of
-    /// the protocol.
+    /// Backs off from `address` after its link, up since `up_at`, closed with a protocol error.
     pub(super) fn fault(&mut self, address: SocketAddr, up_at: MonoMillis, now: MonoMillis) {
-        // A link that was good for a while is a new beginning.
+        // A link that stayed up long enough resets the backoff.
         let lasted = now >= up_at + FAULT_FORGIVEN_AFTER;
         let before = self.faults.get(&address).filter(|_| !lasted);
         let wait = Backoff::new(FAULT_WAIT, FAULT_WAIT_MAX).after(before.map(|last| last.wait));
@@ -240,8 +238,8 @@ impl Dials {
         }
     }
 
-    /// Nobody whom we know has answered at `address`. Returns whether to have them hear us: they
-    /// may know us, and dial.
+    /// Records that the responder at `address` was unrecognised. Returns true if we should send a
+    /// beacon, since the peer may know us and dial.
     pub(crate) fn unrecognised(&mut self, address: SocketAddr, now: MonoMillis) -> bool {
         self.unrecognised.retain(|_, &mut at| now < at + HEARD_AGAIN_AFTER);
         if self.unrecognised.len() >= REMEMBERED_MAX || self.unrecognised.contains_key(&address) {
@@ -251,7 +249,7 @@ impl Dials {
         true
     }
 
-    /// The instance that answered at `address` last time.
+    /// Returns the instance that last answered at `address`.
     pub(super) fn who_answered(&self, address: &SocketAddr) -> Option<InstanceId> {
         self.answered.get(address).copied()
     }

@@ -1,4 +1,4 @@
-//! What the two ends of a link say of themselves: hello, mailbox proofs, our card.
+//! The exchange at the start of a link: hello, mailbox proofs and our card.
 
 use core::num::NonZeroU16;
 
@@ -20,16 +20,16 @@ use crate::ready::LinkAction;
 use crate::step::Step;
 use crate::write::Write;
 
-/// Envelopes that we let a peer hand over before we acknowledge any.
+/// Receive window: the number of unacknowledged envelopes that a peer may send.
 const WINDOW: NonZeroU16 = NonZeroU16::new(UNACKED_ENVELOPES_MAX as u16).expect("256 is not zero");
 
 impl Mesh {
-    /// Says how we stand; the last hello on a link counts.
+    /// Sends a `Hello`, which supersedes any earlier one on the link.
     pub(crate) fn say_hello<R: Read>(&self, step: &mut Step<'_, R>, id: LinkId) {
         let Some(link) = self.links.get(&id).filter(|link| !link.is_closing()) else { return };
         let identity = &link.peer.identity;
         let card = self.people.get(identity).and_then(|known| known.card.as_ref());
-        // Strangers learn nothing of the card that is not for them.
+        // Reveal nothing about the contact card to strangers.
         let shown =
             if self.people.is_accepted(identity) { CardKind::Contact } else { CardKind::Intro };
         let hello = Hello {
@@ -43,7 +43,7 @@ impl Mesh {
         step.ready.links.push(LinkAction::Send(id, Frame::Hello(hello)));
     }
 
-    /// Sends the card that this peer may have, unless it has it already.
+    /// Sends the card that this peer is entitled to, unless it already has it.
     pub(crate) fn send_own_card<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, held: u64) {
         let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else { return };
         let accepted = self.people.is_accepted(&identity);
@@ -57,7 +57,7 @@ impl Mesh {
             return;
         }
         let shown = &mut link.shown[usize::from(accepted)];
-        // Otherwise a small frame, repeated, would bring a card each time.
+        // Prevent amplification: repeating a small frame must not yield a card each time.
         // req: GSP-40
         if *shown == Some(card.seq()) {
             return;
@@ -67,8 +67,8 @@ impl Mesh {
         step.ready.links.push(LinkAction::Send(id, Frame::Card(tortalk_wire::Card { card })));
     }
 
-    /// Our mailboxes for contacts: today's, then earlier ones, the newest first. What
-    /// was sealed for those is still carried.
+    /// Returns our current contact mailbox, then the retired ones, newest first. Envelopes sealed
+    /// for those may still be in transit.
     pub(crate) fn contact_mailboxes(
         &self,
         now: Now,
@@ -80,7 +80,7 @@ impl Mesh {
         core::iter::once(&self.keyring.contact_mailbox).chain(retired.map(|m| &m.secret))
     }
 
-    /// Proves our mailboxes: the intro one to anybody, the other to contacts.
+    /// Proves our intro mailbox to any peer, and our contact mailboxes to contacts.
     pub(crate) fn prove_mailboxes<R: Read>(&self, step: &mut Step<'_, R>, id: LinkId) {
         let Some(link) = self.links.get(&id) else { return };
         if link.is_closing() {
@@ -134,7 +134,7 @@ impl Mesh {
         }
     }
 
-    /// A contact works with this store now.
+    /// Records a contact's current store id.
     pub(crate) fn note_store<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -155,7 +155,7 @@ impl Mesh {
         }
     }
 
-    /// Keeps what a linked contact's clock says for when the link is gone.
+    /// Saves a linked contact's clock offset for use after the link closes.
     pub(crate) fn note_peer_clock(&mut self, contact: &IdentityKey, now: Now) {
         let Some(clock) = self.links.clock_shown_by(contact) else { return };
         if let Some(known) = self.people.get_mut(contact) {
@@ -165,12 +165,12 @@ impl Mesh {
 }
 
 impl Link {
-    /// Notes how the peer stands. Whether it says so for the first time.
+    /// Records the peer's hello. Returns true if it is the first on this link.
     pub(crate) fn take_hello(&mut self, hello: &Hello, now: MonoMillis) -> bool {
         self.unacked_max = UNACKED_ENVELOPES_MAX.min(usize::from(hello.unacked_max.get()));
         let first = self.clock.is_none();
         if first {
-            // By the peer's clock more may be possible than it seemed.
+            // The peer's clock may make more envelopes deliverable.
             self.look_again();
         }
         self.clock = Some(PeerClock { said: hello.now, at: now });

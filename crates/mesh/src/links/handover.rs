@@ -14,22 +14,22 @@ use crate::ready::LinkAction;
 use crate::step::Step;
 use crate::write::{HeldEnvelope, Purpose};
 
-/// Ids of held envelopes that are read at once.
+/// Page size for reading the ids of held envelopes.
 const PAGE: usize = 512;
 
-/// How an envelope was handed over on a link.
+/// The kind of an envelope handover.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Handing {
     /// To its recipient.
     Direct,
-    /// To somebody who carries it on, with this `ttl`.
+    /// To a carrier, with this `ttl`.
     Spread {
-        /// What the taker was told.
+        /// The `ttl` sent to the carrier.
         ttl: u8,
     },
 }
 
-/// An envelope that was handed over and has no answer yet.
+/// An envelope that was handed over and is not yet acknowledged.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Unacked {
     pub(crate) purpose: Purpose,
@@ -37,18 +37,18 @@ pub(crate) struct Unacked {
     pub(crate) handing: Handing,
 }
 
-/// A look into the store for one link.
+/// The result of one backlog scan for a link.
 #[derive(Default)]
 struct Batch {
-    /// To be handed over.
+    /// Envelopes to hand over.
     ready: Vec<HeldEnvelope>,
-    /// For mailboxes that the peer has not proved; there may be many.
+    /// Envelopes for mailboxes that the peer has not proved. There may be many.
     unproved: Vec<EnvelopeId>,
 }
 
 impl Links {
-    /// Hands a new envelope to its recipient at once, if a link is ready for it;
-    /// otherwise a link that comes, or has room later, takes it from the store.
+    /// Hands a new envelope to its recipient immediately if a link is ready. Otherwise it is read
+    /// from the store when a link comes up or has capacity.
     pub(crate) fn offer<R: Read>(&mut self, step: &mut Step<'_, R>, held: &HeldEnvelope) {
         let links = self.values_mut();
         let mut links: Vec<_> = links
@@ -63,7 +63,7 @@ impl Links {
         }
     }
 
-    /// The peer is ready to take envelopes; who that is.
+    /// Marks the peer as ready to receive envelopes and returns its identity.
     pub(crate) fn take_pull(&mut self, id: LinkId, now: MonoMillis) -> Option<IdentityKey> {
         let link = self.get_mut(&id)?;
         link.pulled = true;
@@ -73,15 +73,14 @@ impl Links {
         Some(link.peer.identity)
     }
 
-    /// They asked to be left alone as a stranger; now they have accepted us.
+    /// Clears the backoff that a peer requested before it accepted us.
     pub(crate) fn let_links_take_again(&mut self, identity: &IdentityKey) {
         for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
             link.retry_at = None;
         }
     }
 
-    /// Whatever is held for this contact may be handed over from now on, also what
-    /// was set aside.
+    /// Schedules a rescan of all envelopes held for this contact, including skipped ones.
     pub(crate) fn look_again_for(&mut self, identity: &IdentityKey) {
         for link in self.values_mut().filter(|link| link.peer.identity == *identity) {
             link.look_again();
@@ -90,7 +89,8 @@ impl Links {
 }
 
 impl Mesh {
-    /// The peer opens the answer to our pull; `count` is a bound, `End` decides.
+    /// Handles the `Push` that starts the response to our pull. `count` is only an upper bound;
+    /// `End` terminates the response.
     pub(crate) fn push<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, count: u32) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let already_open = link.push_open.replace(count).is_some();
@@ -100,7 +100,7 @@ impl Mesh {
         }
     }
 
-    /// The peer has answered our pull.
+    /// Handles the `End` that terminates the response to our pull.
     pub(crate) fn end<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let was_open = link.push_open.take().is_some();
@@ -110,8 +110,8 @@ impl Mesh {
         }
     }
 
-    /// Hands over from the store what a link has room for, and answers its pull. Returns what is
-    /// for mailboxes that it has not proved.
+    /// Hands over as many stored envelopes as the link's window allows and answers its pull.
+    /// Returns the ids of envelopes for unproved mailboxes.
     pub(crate) fn hand_over_backlog<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -120,7 +120,7 @@ impl Mesh {
         let Some(link) = self.links.get(&id).filter(|link| link.takes_envelopes()) else {
             return Ok(Vec::new());
         };
-        // Who asks to be a contact may have a receipt for that.
+        // A requester may receive the receipt for their contact request.
         let peer = link.peer.identity;
         let accepted = self.people.is_accepted(&peer) || self.people.request_of(&peer).is_some();
         let looks = accepted && link.backlog && link.retry_at.is_none();
@@ -144,8 +144,8 @@ impl Mesh {
         Ok(unproved)
     }
 
-    /// What the store holds for a link's peer, in its order, as far as the window
-    /// has room; the link's backlog ends when that was all.
+    /// Reads the peer's pending envelopes in store order until the window is full. Clears the
+    /// link's backlog flag if none remain.
     fn take_from_backlog<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -155,7 +155,7 @@ impl Mesh {
         let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else {
             return Ok(batch);
         };
-        // What is unacknowledged on another link of this peer is on its way.
+        // Skip envelopes in flight on another link to this peer.
         let links = self.links.values().filter(|link| link.peer.identity == identity);
         let on_its_way: BTreeSet<EnvelopeId> =
             links.flat_map(|link| link.unacked.keys().copied()).collect();
@@ -163,8 +163,8 @@ impl Mesh {
         let Some(link) = self.links.get_mut(&id) else { return Ok(batch) };
         let mut bytes = 0;
         let mut after = None;
-        // What is ours to this peer, then what we carry for its mailboxes.
-        // To a stranger it would show who is our contact.
+        // Our own envelopes first, then those we carry for the peer's mailboxes. Strangers get no
+        // carried envelopes, which would reveal our contacts.
         let proved = if accepted { link.proved.clone() } else { Vec::new() };
         let mut sources = core::iter::once(None).chain(proved.into_iter().map(Some));
         let mut source = sources.next().flatten();
@@ -207,7 +207,7 @@ impl Mesh {
 }
 
 impl Link {
-    /// Whether the peer has proved the mailbox that an envelope is for.
+    /// Returns true if the peer has proved the envelope's mailbox.
     fn may_take(&self, held: &HeldEnvelope) -> bool {
         self.proved.contains(&held.envelope.header().mailbox)
     }
@@ -216,7 +216,7 @@ impl Link {
         self.has_room_for(held, 0, 0)
     }
 
-    /// Whether one more envelope fits in the window after these.
+    /// Returns true if `held` fits the window on top of `envelopes` and `bytes`.
     // req: GSP-16
     fn has_room_for(&self, held: &HeldEnvelope, envelopes: usize, bytes: usize) -> bool {
         let len = held.envelope.as_bytes().len();
@@ -235,7 +235,7 @@ impl Link {
         self.unacked_bytes += len;
         self.owes_since.get_or_insert(step.now.mono);
         let (ttl, stamp) = match handing {
-            // The recipient needs neither: it carries nothing further (GSP-18).
+            // The recipient forwards nothing, so it needs neither (GSP-18).
             Handing::Direct => (0, StampBytes::default()),
             Handing::Spread { ttl } => {
                 (ttl, StampBytes::try_from(&held.stamp[..]).unwrap_or_default())
@@ -245,7 +245,7 @@ impl Link {
         step.ready.links.push(LinkAction::Send(self.id, Frame::Msg(msg)));
     }
 
-    /// Takes off what the peer has answered, if it was handed over.
+    /// Removes an answered envelope from the window, if it was outstanding.
     pub(crate) fn answered(&mut self, id: &EnvelopeId, now: MonoMillis) -> Option<Unacked> {
         let unacked = self.unacked.remove(id)?;
         self.unacked_bytes -= unacked.len;

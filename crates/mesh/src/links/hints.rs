@@ -1,4 +1,4 @@
-//! Hints of where somebody may be: whom to dial because of them.
+//! Dialling in response to hints about a peer's address.
 
 use core::net::SocketAddr;
 
@@ -15,18 +15,18 @@ mod known;
 
 pub(crate) use known::Acquainted;
 
-/// How an address is known.
+/// The source of an address to dial.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum By {
-    /// Somebody on the network says so, whoever that is.
+    /// An unauthenticated hint from the network.
     Hint,
-    /// The user has named it.
+    /// Entered by the user.
     Hand,
 }
 
 impl Links {
-    /// The link with this instance, one over Tor left out: that is no reason not to link here,
-    /// where it is faster.
+    /// Returns the non-Tor link to this instance. A Tor link is no reason to skip a faster local
+    /// one.
     fn near(&self, instance_id: InstanceId) -> Option<&Link> {
         let mut links = self.values().filter(|link| !link.is_over_tor());
         links.find(|link| link.peer.instance_id == instance_id)
@@ -40,13 +40,13 @@ impl Links {
     ) {
         self.dials.ended(address);
         if !reached {
-            // They may reach us where we cannot reach them: let them hear us.
+            // The peer may be able to reach us even if we cannot reach it, so send a beacon.
             self.beacons.extra(step.now.mono);
         }
     }
 
-    /// A dial has ended because nobody there has shown that they are a contact. One whose
-    /// program has no way to do so, or who shows themselves to others this time, can dial us.
+    /// Handles a dial whose responder was not recognised as a contact. Sends a beacon, so that a
+    /// contact without tag support, or whose tags omitted us this time, can dial us.
     pub(crate) fn unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
         self.dials.ended(address);
         if self.dials.unrecognised(address, step.now.mono) {
@@ -96,8 +96,8 @@ impl Mesh {
         if self.config.visibility == Visibility::Nobody {
             return;
         }
-        // Who answered at this address last time may be linked still, perhaps
-        // over a link that they dialled.
+        // The instance that last answered here may still be linked, perhaps over a link that it
+        // dialled.
         let linked = self
             .links
             .dials
@@ -108,14 +108,14 @@ impl Mesh {
         }
     }
 
-    /// An address of ours has become usable, or this computer has woken.
+    /// Handles a local address becoming usable, or the host resuming from suspend.
     pub(crate) fn address_up<R: Read>(&mut self, step: &mut Step<'_, R>) {
         self.links.beacons.address_up(step.now.mono);
         self.look_for_the_lost(step);
     }
 
-    /// Dials those whose links have just ended where they were. To them these links may seem
-    /// good still, so that they do not answer a beacon with a dial.
+    /// Redials recently lost peers at their last address. They may still consider the old link up
+    /// and so ignore our beacons.
     // req: DSC-38
     pub(super) fn look_for_the_lost<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;

@@ -1,10 +1,9 @@
-//! Onion services: for whom our own is, and when those of contacts are dialled (spec/tor.md,
-//! section 7).
+//! Onion services: client authorisation for ours, and dial scheduling for those of contacts
+//! (spec/tor.md, section 7).
 //!
-//! Whoever writes an envelope or changes a contact need not know of any of this: it is found
-//! among the machine's own writes (`follow_for_onions`). Once before each commit
-//! (`serve_onions`) it is said who may open our service, if those are others now, and who is
-//! dialled.
+//! Changes are detected by observing the state machine's writes (`follow_for_onions`), so code that
+//! writes envelopes or changes contacts need not report them. Once before each commit,
+//! `serve_onions` emits the authorised clients, if they changed, and the dials to make.
 
 mod dials;
 mod wanted;
@@ -28,33 +27,33 @@ use crate::write::{Purpose, Write};
 use dials::{OnionDials, Service};
 use wanted::Wanted;
 
-/// So often somebody is dialled for whom nothing waits: their service may be starting, too.
+/// Dial attempts for a contact with nothing pending. Their service may still be starting.
 const TRIES_FOR_A_LINK: u8 = 4;
 
-/// What is remembered of onion services in this run.
+/// In-memory onion service state.
 pub(crate) struct Onions {
-    /// Our own, as cards name it.
+    /// Our own service, as listed in our cards.
     pub(crate) own: Option<OnionAddress>,
-    /// Contacts can be dialled over Tor.
+    /// True if contacts can be dialled over Tor.
     tor_works: bool,
     dials: OnionDials,
-    /// Those of contacts, by their newest cards.
+    /// Contacts' services, from their newest cards.
     services: BTreeMap<IdentityKey, Service>,
-    /// By what accepted contacts open ours, with the sequence of the card that says so.
+    /// Client keys of accepted contacts, each with the sequence of the card it came from.
     clients: BTreeMap<IdentityKey, Client>,
     wanted: Wanted,
-    /// Who may open our service, as it was said last.
+    /// The access list last sent to the driver.
     access: Option<Access>,
     access_changed: bool,
 }
 
 type Client = (u64, [u8; 32]);
-/// Whether a key of a contact is valid now. That goes by the clocks of relays, too, of which
-/// links know nothing.
+/// Callback that checks whether a contact has a currently valid key. This also depends on relay
+/// clocks, which are not visible to links.
 type CanSeal = fn(&Mesh, &IdentityKey, Now) -> bool;
 
 impl Onions {
-    /// Begins with the service that our card names.
+    /// Initialises the state with the service listed in our card.
     pub(crate) fn load(own_card: Option<&Card>) -> Self {
         Self {
             own: own_card.and_then(Card::contact).and_then(|part| part.onion.clone()),
@@ -68,31 +67,32 @@ impl Onions {
         }
     }
 
-    /// Dials over Tor that are in progress.
+    /// Returns the number of onion dials in flight.
     pub(super) fn dials_in_flight(&self) -> usize {
         self.dials.in_flight()
     }
 }
 
 impl Links {
-    /// There is a link with somebody, who need not be dialled then.
+    /// Records that a contact is linked and need not be dialled.
     pub(super) fn linked_with(&mut self, contact: &IdentityKey) {
         self.onions.wanted.look_at(contact);
     }
 
-    /// A service may be dialled sooner than it seemed: whoever names it is looked at anew.
+    /// Re-evaluates every contact that lists this service, because it may be dialable sooner than
+    /// scheduled.
     fn look_at_service(&mut self, public: &Service) {
         let Onions { services, wanted, .. } = &mut self.onions;
         let theirs = services.iter().filter(|(_, service)| *service == public);
         theirs.for_each(|(contact, _)| wanted.look_at(contact));
     }
 
-    /// Tor has stored a descriptor of our onion service: contacts can find it.
+    /// Records that Tor has published our service's descriptor, so contacts can find it.
     pub(crate) fn onion_up(&mut self, own: OnionAddress) {
         self.onions.own = Some(own);
     }
 
-    /// Who may open our service is others now, perhaps.
+    /// Marks the access list as possibly changed.
     pub(super) const fn look_at_access(&mut self) {
         self.onions.access_changed = true;
     }
@@ -108,16 +108,15 @@ impl Links {
 }
 
 impl Mesh {
-    /// Has somebody dialled as soon as that may be, and so often even if nothing waits for
-    /// them, if they are a contact: strangers, of whom there may be any number, are not even
-    /// remembered.
+    /// Schedules a dial to an accepted contact as soon as allowed, with `tries` attempts even if
+    /// nothing is pending. Strangers are not tracked, since their number is unbounded.
     fn want_link(&mut self, contact: IdentityKey, tries: u8) {
         if self.people.is_accepted(&contact) {
             self.links.onions.wanted.add(contact, tries);
         }
     }
 
-    /// Whether contacts can be dialled over Tor from now on; comes again when Tor was away.
+    /// Records whether contacts can be dialled over Tor. Called again after an outage.
     pub(crate) fn tor_works(&mut self, works: bool) {
         self.links.onions.tor_works = works;
         if works {
@@ -129,25 +128,24 @@ impl Mesh {
         }
     }
 
-    /// A dial of a contact's onion service has ended. If it has brought a link, that was told
-    /// before.
+    /// Handles the end of an onion dial. A resulting link has already been reported.
     pub(crate) fn onion_dialled<R: Read>(&mut self, step: &Step<'_, R>, dial: &OnionDial) {
         self.links.onions.dials.ended(&dial.public);
-        // Whoever else has answered there is not whom we looked for.
+        // An answer from any other identity counts as a failure.
         if !self.links.is_linked(&dial.contact) {
             self.links.onions.dials.failed(&dial.public, step.now.mono, &mut *self.entropy);
         }
         self.links.look_at_service(&dial.public);
     }
 
-    /// A link that we dialled over Tor ends for a fault of the protocol.
+    /// Backs off after a link that we dialled over Tor closed with a protocol error.
     pub(super) fn onion_at_fault(&mut self, contact: &IdentityKey, now: MonoMillis) {
         if let Some(OnionAddress { public, .. }) = self.onion_of(contact) {
             self.links.onions.dials.failed(&public, now, &mut *self.entropy);
         }
     }
 
-    /// The last link with somebody has ended.
+    /// Handles the closing of the last link to a peer.
     pub(super) fn unlinked_from(&mut self, gone: &Link) {
         let contact = gone.peer.identity;
         if !gone.at_fault
@@ -156,12 +154,12 @@ impl Mesh {
             self.links.onions.dials.was_good(&public);
             self.links.look_at_service(&public);
         }
-        // Nobody hears a beacon there: whoever has dialled does it again.
+        // There are no beacons over Tor, so the initiator redials.
         let again = gone.is_over_tor() && gone.role == Role::Initiator;
         self.want_link(contact, if again { TRIES_FOR_A_LINK } else { 0 });
     }
 
-    /// Notes for whom the writes of this step wait, and which contacts have changed.
+    /// Scans this step's writes for contacts that have changed or have something pending.
     pub(crate) fn follow_for_onions<R: Read>(&mut self, step: &Step<'_, R>) {
         for write in &step.ready.writes {
             let contact = match write {
@@ -172,7 +170,7 @@ impl Mesh {
                     self.note_client(contact.identity);
                     self.look_for_service_of(contact.identity);
                     self.want_link(contact.identity, 0);
-                    // Who is blocked now is wanted no more.
+                    // Stop dialling a contact that is now blocked.
                     self.links.onions.wanted.look_at(&contact.identity);
                     continue;
                 }
@@ -189,7 +187,7 @@ impl Mesh {
         }
     }
 
-    /// Has a contact dialled whose service was not known so far.
+    /// Schedules a dial if the contact's service is new.
     fn look_for_service_of(&mut self, contact: IdentityKey) {
         let Some(OnionAddress { public, .. }) = self.onion_of(&contact) else {
             self.links.onions.services.remove(&contact);
@@ -200,14 +198,14 @@ impl Mesh {
         }
     }
 
-    /// Notes who may open our service, of all contacts.
+    /// Loads the client keys of all contacts.
     pub(crate) fn note_clients(&mut self) {
         for contact in self.people.ids().collect::<Vec<_>>() {
             self.note_client(contact);
         }
     }
 
-    /// A contact may open our service by another key now, or not any more, perhaps.
+    /// Updates a contact's client key, which may have changed or lost its authorisation.
     fn note_client(&mut self, contact: IdentityKey) {
         let known = self.people.get(&contact).filter(|_| self.people.is_accepted(&contact));
         let client = known.and_then(|known| {
@@ -221,7 +219,7 @@ impl Mesh {
         self.links.onions.access_changed |= before != client;
     }
 
-    /// Says what follows for onion services from what has happened.
+    /// Emits the access list changes and onion dials that are due.
     pub(crate) fn serve_onions<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -249,7 +247,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// When somebody may be dialled who is to be.
+    /// Returns when the next onion dial is due.
     pub(crate) fn onions_deadline(&self) -> Option<MonoMillis> {
         if !self.dials_over_tor() || self.links.has_no_room_for_dials() {
             return None;
@@ -261,7 +259,7 @@ impl Mesh {
         self.links.onions.tor_works && self.config.visibility != Visibility::Nobody
     }
 
-    /// Finds out when somebody who is to be dialled may be, if at all.
+    /// Schedules the contact's next dial, or drops it if none is needed.
     fn look_when_to_dial(&mut self, contact: &IdentityKey) {
         // req: TOR-47
         let onion = self.onion_of(contact);
@@ -275,7 +273,7 @@ impl Mesh {
         }
     }
 
-    /// Dials somebody whose time has come, if there is still a reason.
+    /// Dials a contact that is due, if the dial is still needed.
     fn dial_over_tor<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -286,7 +284,7 @@ impl Mesh {
             self.links.onions.wanted.forget(&contact);
             return Ok(());
         };
-        // Somebody else who names this service may have been dialled meanwhile.
+        // Another contact that lists this service may have been dialled in the meantime.
         let from = self.links.onions.dials.next(&public);
         if from.is_none_or(|from| step.now.mono < from) {
             self.links.onions.wanted.put_off(&contact, from);
@@ -305,8 +303,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// Whether something of ours lies here that this contact does not have, or cannot be sealed
-    /// before they show another key.
+    /// Returns true if we hold an envelope that the contact lacks, or a message that cannot be
+    /// sealed until they present a new key.
     fn waits_for<R: Read>(
         &self,
         step: &Step<'_, R>,
@@ -319,7 +317,7 @@ impl Mesh {
                 && !step.store.unfinished(Some(contact))?.is_empty())
     }
 
-    /// The onion service in an accepted contact's newest card.
+    /// Returns the onion service in an accepted contact's newest card.
     fn onion_of(&self, contact: &IdentityKey) -> Option<OnionAddress> {
         let known = self.people.get(contact).filter(|_| self.people.is_accepted(contact))?;
         known.card.as_ref()?.contact()?.onion.clone()

@@ -1,4 +1,4 @@
-//! What those who are linked have shown of themselves.
+//! Lookups of what linked peers have reported about themselves.
 
 use tortalk_keys::card::Card;
 use tortalk_model::{IdentityKey, StoreId};
@@ -8,7 +8,7 @@ use crate::clocks::PeerClock;
 use crate::input::LinkId;
 
 impl Links {
-    /// The links with somebody on which something may still be said.
+    /// Returns the links to `identity` that are not closing.
     pub(crate) fn with(&self, identity: &IdentityKey) -> Vec<LinkId> {
         self.all_with(identity).filter(|link| !link.is_closing()).map(|link| link.id).collect()
     }
@@ -30,7 +30,7 @@ impl Links {
         self.all_with(identity).find_map(|link| link.store_id)
     }
 
-    /// Of several links it is that of the last hello.
+    /// Returns the peer's clock from the latest hello on any of its links.
     pub(crate) fn clock_shown_by(&self, identity: &IdentityKey) -> Option<PeerClock> {
         self.all_with(identity).filter_map(|link| link.clock).max_by_key(|clock| clock.at)
     }

@@ -1,11 +1,12 @@
-//! Half of the work of sealing the next message, done while nobody waits for it.
+//! Precomputation of the next message's encapsulation (half the cost of sealing) during idle time.
 
 use tortalk_model::entropy::Entropy;
 use tortalk_seal::{Encapsulation, SealError, SealingPublic};
 
 use crate::mesh::Mesh;
 
-/// For whom something was sealed last: most likely the next message is for them, too.
+/// The key last sealed to and an encapsulation for it. The next message probably has the same
+/// recipient.
 #[derive(Default)]
 pub(crate) struct Ahead {
     last: Option<SealingPublic>,
@@ -13,8 +14,7 @@ pub(crate) struct Ahead {
 }
 
 impl Ahead {
-    /// What a message to the holder of this key can be sealed with; each is for one message.
-    /// `None` where these bytes are no key that can be sealed to.
+    /// Returns a single-use encapsulation to `key`, or `None` if the key is invalid.
     pub(crate) fn take(&mut self, key: &[u8], entropy: &mut dyn Entropy) -> Option<Encapsulation> {
         if self.last.as_ref().is_none_or(|last| last.as_bytes() != key) {
             self.last = Some(SealingPublic::from_bytes(key).ok()?);
@@ -32,17 +32,17 @@ impl Ahead {
 }
 
 impl Mesh {
-    /// Whether [`Mesh::work_ahead`] has something to do.
+    /// Returns true if [`Mesh::work_ahead`] has work to do.
     pub const fn has_work_ahead(&self) -> bool {
         self.messages.ahead.last.is_some() && self.messages.ahead.made.is_none()
     }
 
-    /// Does now what the next message would have to wait for. It takes a fraction of a
-    /// millisecond, changes nothing that anybody sees, and need never be called.
+    /// Precomputes the encapsulation for the next message. This is optional, takes a fraction of a
+    /// millisecond and has no observable effect.
     pub fn work_ahead(&mut self) {
         match self.messages.ahead.make(&mut *self.entropy) {
             Some(Ok(made)) => self.messages.ahead.made = Some(made),
-            // Nothing can be sealed to such a key.
+            // The key is unusable.
             Some(Err(_)) | None => self.messages.ahead.last = None,
         }
     }

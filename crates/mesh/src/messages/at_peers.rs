@@ -1,4 +1,4 @@
-//! What peers answer about envelopes that were handed to them, and what follows for a message.
+//! Handling of peers' acknowledgements and their effect on messages.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -16,12 +16,12 @@ use crate::ready::Event;
 use crate::step::Step;
 use crate::write::{Evidence, Purpose, Write};
 
-/// A refusal without a hint, or with one beyond reason, waits this long.
+/// Retry delay after a refusal that gives no hint.
 const RETRY_AFTER_S: u32 = 60;
 const RETRY_AFTER_S_MAX: u32 = 24 * 3600;
 
 impl Mesh {
-    /// Hands over from the store what links have room for; answers pulls.
+    /// Hands over stored envelopes on all links with capacity, and answers pulls.
     pub(crate) fn hand_over_backlogs<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -31,14 +31,14 @@ impl Mesh {
         for id in ids {
             unproved.extend(self.hand_over_backlog(step, id)?);
         }
-        // Once each, though several links of one person may have found it.
+        // Handle each once, even if several links to one user found it.
         for envelope_id in unproved {
             let Some(held) = step.envelope(&envelope_id)? else { continue };
             match held.purpose {
                 Purpose::Message(message_id) => {
                     self.consider_one(step, &message_id, Cause::Unproved)?;
                 }
-                // A receipt is never sealed again (DLV-14).
+                // Receipts are never resealed (DLV-14).
                 Purpose::Receipt if self.is_outdated(step.now, &held) => {
                     self.drop_envelope(step, envelope_id);
                 }
@@ -48,7 +48,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// A peer says what became of an envelope.
+    /// Handles a peer's `Ack`.
     pub(crate) fn acked<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -93,7 +93,7 @@ impl Mesh {
         }
         let message_id = match (unacked.purpose, unacked.handing) {
             (Purpose::Message(message_id), _) => message_id,
-            // Nobody else needs it any more.
+            // Nobody else needs the receipt now.
             (Purpose::Receipt, Handing::Direct) => return self.purge_own(step, envelope_id),
             (Purpose::Receipt | Purpose::Carried, _) => return Ok(()),
         };
@@ -129,14 +129,13 @@ impl Mesh {
             link.backlog = true;
             return Ok(());
         }
-        // It goes out again with the next link, the next proof of a mailbox, the
-        // next card or the next timed try.
+        // It is retried on the next link, mailbox proof, card or timed retry.
         link.aside.insert(ack.id);
         match (reason, purpose) {
             (RefusalReason::UnknownKey, Purpose::Message(message_id)) => {
                 self.consider_one(step, &message_id, Cause::Refused)?;
             }
-            // A receipt is never sealed again (DLV-14).
+            // Receipts are never resealed (DLV-14).
             (RefusalReason::UnknownKey | RefusalReason::Malformed, Purpose::Receipt) => {
                 self.drop_envelope(step, ack.id);
             }
@@ -145,8 +144,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// Somebody does not carry an envelope. Whatever they say about its contents
-    /// counts for nothing: they cannot know.
+    /// Handles a carrier's refusal. Claims about the contents are ignored, since a carrier cannot
+    /// open the envelope.
     fn spread_refused<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -173,7 +172,7 @@ impl Mesh {
     }
 }
 
-/// When a refusal's hint says to come again.
+/// Returns the retry time for a refusal's hint.
 fn retry_at(now: MonoMillis, ack: &Ack) -> MonoMillis {
     let seconds = match ack.retry_after_s {
         0 => RETRY_AFTER_S,

@@ -1,4 +1,4 @@
-//! What follows for a message from what a relay answers about its envelope.
+//! Handling of relays' responses to deposits and their effect on messages.
 
 use tortalk_keys::Signature;
 use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
@@ -14,7 +14,7 @@ use crate::step::Step;
 use crate::write::{Evidence, HeldEnvelope, Purpose};
 
 impl Mesh {
-    /// A storage receipt came.
+    /// Handles a storage receipt.
     pub(crate) fn stored_at_relay<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -42,7 +42,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// A relay did not take an envelope.
+    /// Handles a relay's refusal of an envelope.
     pub(crate) fn refused_by_relay<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -57,9 +57,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// Seals a message for one relay, with an expiry in that relay's clock. The
-    /// envelope that is held stays as it is: what a relay says of the time changes
-    /// nothing but what is left there.
+    /// Reseals a message for one relay, with an expiry based on that relay's clock. The held
+    /// envelope is unchanged, so a relay's clock affects only what is deposited there.
     // req: RLC-17
     fn seal_by_clock_of<R: Read>(
         &mut self,

@@ -1,5 +1,5 @@
-//! What is missing of a contact's numbered messages, and asking for it
-//! (spec/delivery.md, section 4).
+//! Gap detection in a contact's numbered messages, and resend requests (spec/delivery.md, section
+//! 4).
 
 use tortalk_keys::Signature;
 use tortalk_model::limits::{
@@ -19,7 +19,7 @@ use crate::records::PeerChain;
 use crate::step::Step;
 use crate::write::{Evidence, OutgoingMessage, Purpose, Write};
 
-/// When the first receipt for a message came.
+/// Returns when the message's first receipt arrived.
 fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
     message.evidence.iter().find_map(|evidence| match evidence {
         Evidence::Receipt { at, .. } => Some(*at),
@@ -27,8 +27,8 @@ fn first_receipt(message: &OutgoingMessage) -> Option<UnixMillis> {
     })
 }
 
-/// Whether a message is so new that a contact who asks gets it again. Whoever has their key could
-/// otherwise draw old conversations out of our device.
+/// Returns true if a message is recent enough to be resent on request. Without this limit, anyone
+/// with the contact's key could extract old conversations from our device.
 fn may_go_again(now: Now, message: &OutgoingMessage) -> bool {
     let until = match first_receipt(message) {
         Some(at) => at.saturating_add(RESEND_CONFIRMED_FOR),
@@ -38,7 +38,8 @@ fn may_go_again(now: Now, message: &OutgoingMessage) -> bool {
 }
 
 impl Messages {
-    /// The first number, from `from` on, of what may still go out again: numbers grow with time.
+    /// Binary-searches from `from` for the first counter that may still be resent. Counters
+    /// increase with time.
     fn first_of_late<R: Read>(
         &self,
         step: &Step<'_, R>,
@@ -61,14 +62,14 @@ impl Messages {
 }
 
 impl Mesh {
-    /// A message of a contact's chain has come, now or before.
+    /// Records the arrival of a message, new or duplicate, in its sender's chain.
     pub(crate) fn note_chain<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<(), R::Error> {
         let (chain_id, counter) = (opened.chain_id(), opened.counter());
-        // A visible message with the number 0 is in no chain.
+        // A visible message with counter 0 is not part of a chain.
         if !opened.body().is_user_visible() || counter == 0 {
             return Ok(());
         }
@@ -87,7 +88,7 @@ impl Mesh {
             other => {
                 let earlier = other.map(PeerChain::replaced).unwrap_or_default();
                 let mut chain = PeerChain::begin(chain_id, earlier, counter, now);
-                // Of somebody who was a contact before, what came then is here.
+                // A re-added contact's earlier messages are still in the store.
                 if !chain.missing.is_empty() {
                     let heard = step.store.heard(&opened.sender(), &chain_id)?;
                     heard.into_iter().for_each(|counter| chain.note(counter, now));
@@ -110,7 +111,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Says how much of a contact's chain is missing, when that has changed.
+    /// Emits the number of messages missing from a contact's chain, if it has changed.
     fn show_gap<R: Read>(&mut self, step: &mut Step<'_, R>, contact: &IdentityKey) {
         let Some(known) = self.people.get_mut(contact) else { return };
         let chain = known.contact.their_chain.as_ref();
@@ -123,7 +124,7 @@ impl Mesh {
         }
     }
 
-    /// Shows gaps that have become old enough, and asks for what is missing.
+    /// Reports gaps that are old enough and requests the missing messages.
     pub(crate) fn look_at_chains<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -157,7 +158,7 @@ impl Mesh {
         if !self.people.is_accepted(contact) || !self.can_seal(contact, step.now) {
             return Ok(());
         }
-        // One that is still on its way asks for no less.
+        // A request that is still in flight already covers the gap.
         if let Some(asked) = chain.asked
             && let Some(message) = step.outgoing(&asked)?
             && !DeliveryState::of(&message).is_final()
@@ -175,7 +176,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// A contact lacks messages of ours: they go out once more.
+    /// Handles a contact's resend request.
     pub(crate) fn resend<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -185,8 +186,8 @@ impl Mesh {
         let now = step.now.mono;
         let ResendRequest { chain_id, from, to } = request;
         let Some(known) = self.people.get_mut(contact) else { return Ok(()) };
-        // Without an end it is for a copy that was put back, and that may have been the
-        // wrong one.
+        // An open-ended request follows a restore from backup, and the first backup tried may have
+        // been the wrong one.
         let (answered, most) = match to {
             u64::MAX => (&mut known.resent_open_at, RESENDS_OPEN_MAX),
             _ => (&mut known.resent_at, 1),
@@ -202,14 +203,14 @@ impl Mesh {
             if chain_id == ChainId::from_bytes([0; 8]) { known.contact.chain_id } else { chain_id };
         let is_now = chain_id == known.contact.chain_id;
         let next = is_now.then_some(known.contact.next_counter);
-        // What was not taken of the answer before gives place to this one.
+        // This response replaces whatever is left of the previous one.
         for id in core::mem::take(&mut known.resent) {
             if step.holds(&id)? {
                 self.purge_own(step, id)?;
             }
         }
         let from = match next {
-            // What is too old would take all the places of the answer.
+            // Skip expired messages, which would otherwise fill the response.
             Some(next) if to == u64::MAX => {
                 self.messages.first_of_late(step, contact, from, next)?
             }
@@ -256,8 +257,8 @@ impl Mesh {
         if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
             return Ok(());
         }
-        // There is a receipt, so nothing would end its efforts: it goes as receipts
-        // go, until somebody has it or it expires.
+        // The message already has a receipt, so no new one would end its retries. Send it like a
+        // receipt: until it is taken or expires.
         if let Some(held) = self.seal_to_contact(step, &message.contact, signed, Purpose::Receipt) {
             if let Some(known) = self.people.get_mut(&message.contact) {
                 known.resent.push(held.envelope.id());

@@ -1,10 +1,9 @@
-//! What is done next for a message of ours.
+//! Scheduling of the next action for an outgoing message.
 //!
-//! [`next`] is the one place that decides, and all that it looks at is in [`Facts`]. It is
-//! asked again for every message that waits for a contact whenever one of these facts has
-//! changed ([`Messages::consider`]), so that nothing waits for a timer that an event could have
-//! told; timers ([`Cause::Time`]) are for what no event tells. Ways are found by whoever
-//! knows them: `handover` for links, `carrying` for copies, `relays` for what is left there.
+//! [`next`] makes every decision, based only on [`Facts`]. It is re-run for each message pending
+//! for a contact whenever one of those facts changes ([`Messages::consider`]). Timers
+//! ([`Cause::Time`]) cover only what no event signals. Routing is left to `handover` for links,
+//! `carrying` for copies and `relays` for deposits.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -19,62 +18,63 @@ use crate::read::Read;
 use crate::step::Step;
 use crate::write::{HeldEnvelope, OutgoingMessage};
 
-/// Messages that are considered before one commit.
+/// Maximum messages re-evaluated per step.
 const PER_STEP: usize = 256;
-/// Clocks of others that moved by this much may have made a key valid.
+/// A shift of this size in other nodes' clocks may have made a key valid.
 const CLOCKS_MOVED_MS: u64 = 60_000;
 
-/// What is known about a message at one moment.
+/// The inputs to a scheduling decision for one message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Facts {
     pub(crate) efforts: Efforts,
-    /// A key is known to which it can be sealed now, by its recipient's clock.
+    /// True if a key is known that is currently valid by the recipient's clock.
     pub(crate) has_key: bool,
-    /// The envelope that holds it, if one does.
+    /// The message's current envelope, if any.
     pub(crate) sealed: Option<Sealed>,
     pub(crate) cause: Cause,
 }
 
-/// How much is to be done for a message at all.
+/// The extent to which delivery of a message is still attempted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Efforts {
-    /// All that can be.
+    /// All routes are tried.
     Full,
-    /// Its recipient is blocked: nothing goes out, and nothing is forgotten.
+    /// The recipient is blocked. Nothing is sent or deleted.
     Paused,
-    /// It was in vain for 90 days.
+    /// Delivery has failed for 90 days.
     Over,
-    /// There is a receipt, or the user gave it up.
+    /// A receipt arrived, or the user cancelled.
     Ended,
 }
 
-/// What is known about the envelope that holds a message.
+/// Facts about a message's current envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Sealed {
-    /// It is for the newest key and mailbox that are known of its recipient.
+    /// True if it uses the recipient's newest known key and mailbox.
     pub(crate) newest: bool,
-    /// It has had its time before, and no receipt came; or it asks somebody who has accepted.
+    /// True if an earlier attempt brought no receipt, or if it is a request to a user who has since
+    /// accepted.
     pub(crate) tried: bool,
-    /// Less than a day is left of its life.
+    /// True if it expires in less than a day.
     pub(crate) ends: bool,
 }
 
-/// What is to be done.
+/// The next action for a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Next {
-    /// Nothing, until something changes.
+    /// Do nothing until something changes.
     Wait,
-    /// Put it into a new envelope, which goes all ways from the beginning.
+    /// Seal it into a new envelope, which starts over on all routes.
     Seal,
-    /// Let its envelope go all ways once more.
+    /// Resend the existing envelope on all routes.
     GoRound,
-    /// Say that it was not confirmed, and forget its envelope.
+    /// Mark it as not confirmed and delete its envelope.
     GiveUp,
-    /// Forget its envelope.
+    /// Delete its envelope.
     End,
 }
 
-/// What is done next for a message of which these facts are known (gossip.md, section 5).
+/// Decides the next action for a message (gossip.md, section 5).
 pub(crate) fn next(facts: Facts) -> Next {
     match facts.efforts {
         Efforts::Full => {}
@@ -97,7 +97,7 @@ pub(crate) fn next(facts: Facts) -> Next {
     if older && (sealed.tried || facts.cause == Cause::NewStore) {
         return in_new_envelope;
     }
-    // It may have been too late for a try: while this node was off, or had no key.
+    // A retry may have been missed while this node was offline or had no key.
     // req: GSP-32
     if sealed.ends {
         return in_new_envelope;
@@ -108,22 +108,22 @@ pub(crate) fn next(facts: Facts) -> Next {
     if older { in_new_envelope } else { Next::GoRound }
 }
 
-/// Messages that are to be considered because something has changed.
+/// Queue of messages to re-evaluate after a change.
 #[derive(Default)]
 pub(crate) struct Considering {
-    /// Those of these contacts.
+    /// Contacts whose messages are to be re-evaluated.
     contacts: BTreeMap<IdentityKey, Cause>,
-    /// All of them.
+    /// True if all messages are to be re-evaluated.
     everybody: bool,
-    /// In the order in which they were written.
+    /// Messages in the order they were written.
     queue: VecDeque<MessageId>,
     causes: BTreeMap<MessageId, Cause>,
-    /// What the clocks of others said when all were considered last.
+    /// Offset of other nodes' clocks at the last full re-evaluation.
     offset_ms: i64,
 }
 
 impl Considering {
-    /// Whether nothing is left to be considered.
+    /// Returns true if nothing is left to re-evaluate.
     pub(super) fn is_over(&self) -> bool {
         self.contacts.is_empty() && !self.everybody && self.queue.is_empty()
     }
@@ -145,8 +145,7 @@ impl Considering {
 }
 
 impl Messages {
-    /// Something has changed about a contact: what waits for them is looked at before the next
-    /// commit.
+    /// Schedules a contact's pending messages for re-evaluation before the next commit.
     pub(crate) fn consider(&mut self, contact: &IdentityKey, cause: Cause) {
         let known = self.considering.contacts.entry(*contact).or_insert(cause);
         *known = cause.max(*known);
@@ -155,15 +154,14 @@ impl Messages {
 }
 
 impl Mesh {
-    /// As [`Messages::consider`], for all contacts: a clock was set, or this node has started.
+    /// Like [`Messages::consider`], but for all contacts. Called after a clock jump and at startup.
     pub(crate) fn consider_everybody(&mut self) {
         self.messages.considering.everybody = true;
         self.messages.receipts.look_at_all();
         self.look_for_newer_cards();
     }
 
-    /// Takes the next step for everything whose time has come or about which something has
-    /// changed.
+    /// Advances every message that is due or affected by a change.
     pub(crate) fn take_next_steps<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -185,7 +183,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// As [`Mesh::take_next_step`], for the message of this name if there is one.
+    /// Like [`Mesh::take_next_step`], but looks the message up by id.
     pub(super) fn consider_one<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -198,7 +196,7 @@ impl Mesh {
         }
     }
 
-    /// Takes the next step for one message.
+    /// Decides and performs the next action for one message.
     pub(super) fn take_next_step<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -248,7 +246,7 @@ impl Mesh {
         if DeliveryState::of(message).is_final() {
             return Efforts::Ended;
         }
-        // A clock that is wrong for a moment must not end anything.
+        // A briefly wrong clock must not make us give up.
         // req: GSP-37
         if is_over(now, message) && self.clock.is_steady(now) {
             return Efforts::Over;
@@ -259,8 +257,8 @@ impl Mesh {
         Efforts::Full
     }
 
-    /// Where a contact's own clock is not known, that of all who are connected counts: keys
-    /// may be valid by it that were not.
+    /// Re-evaluates all messages if the median clock of connected nodes has shifted. That clock is
+    /// used for contacts whose own is unknown, so keys may have become valid.
     pub(crate) fn notice_clocks_of_others(&mut self, now: Now) {
         let offset_ms = self.median_offset_ms(now);
         if offset_ms.abs_diff(self.messages.considering.offset_ms) >= CLOCKS_MOVED_MS {
@@ -270,8 +268,8 @@ impl Mesh {
     }
 }
 
-/// Whether the 90 days of a message have gone by, as our clock says now. Those of our card never
-/// do: who comes back after longer knows no other way to us, and a newer one takes its place.
+/// Returns true if the message is more than 90 days old by our clock. Card updates never expire: a
+/// contact who returns later has no other way to reach us, and a newer card replaces them anyway.
 pub(crate) fn is_over(now: Now, message: &OutgoingMessage) -> bool {
     // req: REQ-36
     if message.body_type == BodyType::CARD {

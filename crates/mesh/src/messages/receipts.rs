@@ -1,4 +1,4 @@
-//! Telling senders what arrived: many ids in one receipt; and what recipients tell us.
+//! Sending batched receipts and processing received ones.
 
 use core::time::Duration;
 use std::collections::btree_map::Entry;
@@ -19,37 +19,37 @@ use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
 use crate::write::{Evidence, Purpose, Write};
 
-/// Receipts that wait for a contact's key; beyond that a duplicate brings them
-/// back.
+/// Maximum receipts queued while waiting for a contact's key. Dropped ones are regenerated when a
+/// duplicate arrives.
 const WAITING_MAX: usize = 4096;
-/// A key becomes valid by its owner's clock, of which no event tells: so often it is looked
-/// whether one has.
+/// Polling interval for key validity. Keys become valid by their owner's clock, which no event
+/// signals.
 const KEYS_AGAIN_AFTER: Duration = Duration::from_secs(10);
 
-/// Receipts that are due, by whom they are for.
+/// Pending receipts by recipient.
 #[derive(Default)]
 pub(crate) struct Receipts {
     due: BTreeMap<IdentityKey, Vec<ReceiptEntry>>,
-    /// Of these, to whom they can be sealed now, perhaps. The others wait for a key.
+    /// Recipients whose receipts may now be sealable. The others are waiting for a key.
     changed: BTreeSet<IdentityKey>,
-    /// When that is looked at for all.
+    /// Time of the next check of all recipients.
     all_at: MonoMillis,
 }
 
 impl Receipts {
-    /// Nothing is confirmed to them any more.
+    /// Drops the pending receipts for a recipient.
     pub(crate) fn forget(&mut self, to: &IdentityKey) {
         self.due.remove(to);
     }
 
-    /// Another key of theirs may be known, or their clock.
+    /// Schedules a recheck of a recipient whose key or clock may have changed.
     pub(crate) fn look_at(&mut self, to: &IdentityKey) {
         if self.due.contains_key(to) {
             self.changed.insert(*to);
         }
     }
 
-    /// The same of everybody.
+    /// Schedules a recheck of all recipients.
     pub(super) const fn look_at_all(&mut self) {
         self.all_at = MonoMillis(0);
     }
@@ -72,8 +72,8 @@ impl Receipts {
 }
 
 impl Messages {
-    /// Notes that the sender is to have a receipt, if its body is one to confirm;
-    /// made at the end of the batch.
+    /// Queues a receipt for the sender if the body requires one. Receipts are created at the end of
+    /// the batch.
     pub(crate) fn confirm(&mut self, opened: &OpenedMessage) {
         // req: DLV-11, SEA-37
         if !is_confirmed(opened.body()) {
@@ -89,7 +89,7 @@ impl Messages {
 }
 
 impl Mesh {
-    /// Seals everything that is due, each contact's receipts together.
+    /// Seals all pending receipts, batched per contact.
     pub(crate) fn make_receipts<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for contact in self.messages.receipts.take_changed(step.now.mono) {
             // req: DLV-07
@@ -97,7 +97,7 @@ impl Mesh {
                 self.messages.receipts.forget(&contact);
                 continue;
             }
-            // Without a key they wait; signing them each time would be for nothing.
+            // Leave them queued until there is a key, instead of signing them for nothing.
             if !self.can_seal(&contact, step.now) {
                 continue;
             }
@@ -108,7 +108,7 @@ impl Mesh {
         }
     }
 
-    /// Tells somebody who asks to be a contact that their request is here.
+    /// Sends a delivery receipt for a contact request.
     pub(crate) fn confirm_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -127,7 +127,7 @@ impl Mesh {
         contact: &IdentityKey,
         entries: &[ReceiptEntry],
     ) {
-        // A receipt that cannot be made comes with the next duplicate.
+        // If this fails, the next duplicate triggers the receipt again.
         let Some(signed) = self.sign_receipt(step, contact, entries) else { return };
         let Some(held) = self.seal_to_contact(step, contact, &signed, Purpose::Receipt) else {
             return;
@@ -165,7 +165,7 @@ impl Mesh {
         entries: &[ReceiptEntry],
     ) -> Result<(), R::Error> {
         let proof = proof_of(opened);
-        // What an entry adds has to be known to those after it.
+        // Later entries must see the evidence added by earlier ones.
         let mut messages = BTreeMap::new();
         for entry in entries {
             if let Entry::Vacant(place) = messages.entry(entry.message_id)
@@ -175,8 +175,7 @@ impl Mesh {
             }
             let Some((_, message)) = messages.get_mut(&entry.message_id) else { continue };
             let hash = hash::labelled(label::SIGNED_HASH, &[&message.signed]);
-            // A receipt of anybody but the recipient, or for other words, is no
-            // evidence.
+            // A receipt counts only if it comes from the recipient and matches the content.
             // req: DLV-05
             if message.contact != opened.sender() {
                 continue;
@@ -234,8 +233,8 @@ impl Mesh {
     }
 }
 
-/// Whether a contact gets a receipt for it. A request of somebody who is a contact
-/// already gets no acceptance that would be one.
+/// Returns true if a contact gets a receipt for this body. That includes a request from an existing
+/// contact, for which no acceptance acts as the receipt.
 fn is_confirmed(body: &Body) -> bool {
     body.wants_receipt() || matches!(body, Body::ContactRequest { .. })
 }

@@ -1,5 +1,4 @@
-//! A message's efforts until there is a receipt: when it is tried again, and when
-//! that ends.
+//! Timed retries of messages without a receipt, and giving up.
 
 use core::time::Duration;
 
@@ -16,16 +15,17 @@ use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
 use crate::write::{Evidence, HeldEnvelope, OutgoingMessage, Write};
 
-/// Messages that are tried again before one commit.
+/// Maximum messages retried per step.
 const TRIES_PER_STEP: usize = 256;
-/// When the store is asked again what is due next, and no look comes sooner.
+/// Delay before polling the store again for due retries, and the minimum delay between checks of a
+/// message.
 const NEXT_LOOK_AFTER: Duration = Duration::from_secs(60);
-/// An envelope is replaced when less than this is left of its life.
+/// An envelope is replaced when its remaining lifetime falls below this.
 const LIFE_LEFT_MIN: Duration = Duration::from_secs(24 * 3600);
-/// Tries come at least so often, and a message that waits is looked at so often.
+/// Maximum interval between retries, and the polling interval for a waiting message.
 const DAILY: Duration = Duration::from_secs(24 * 3600);
 
-/// How long after a try that brought no receipt the next one follows (GSP-19).
+/// Returns the backoff after an attempt that brought no receipt (GSP-19).
 const fn wait_after(attempts: u32) -> Duration {
     const HOUR: u64 = 3600;
     match attempts {
@@ -47,14 +47,14 @@ impl Messages {
         }
     }
 
-    /// A peer has stored the message: from now on the tries count.
+    /// Starts the retry schedule once a peer has stored the message.
     pub(super) fn try_after_ack<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
     ) {
         let (message_id, attempts) = (message.message_id, message.attempts);
-        // A later acknowledgement, of a carrier perhaps, puts nothing off.
+        // A later acknowledgement, for example from a carrier, does not postpone the retry.
         // req: GSP-19
         let at = step.now.wall.saturating_add(wait_after(attempts));
         let at = message.next_try.map_or(at, |before| at.min(before));
@@ -68,7 +68,7 @@ impl Messages {
 }
 
 impl Mesh {
-    /// Tries again what has had no receipt for long (GSP-19).
+    /// Retries the messages that are due because no receipt has arrived (GSP-19).
     pub(super) fn try_again<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.wall;
         if self.messages.next_due.is_none_or(|due| now < due) {
@@ -81,14 +81,14 @@ impl Mesh {
         self.messages.next_due = if due.len() == TRIES_PER_STEP {
             Some(now)
         } else {
-            // What is written here is read again with the next look.
+            // Times written in this step are picked up by the next poll.
             let next = step.store.next_due()?.filter(|due| *due > now);
             next.or_else(|| Some(now.saturating_add(NEXT_LOOK_AFTER)))
         };
         Ok(())
     }
 
-    /// A message's time has come: does what is next, and says when its time comes again.
+    /// Performs a due retry and schedules the following one.
     pub(super) fn spend_try<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -127,7 +127,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Everything was tried for 90 days.
+    /// Gives up on a message after 90 days of attempts.
     pub(super) fn not_confirmed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -137,8 +137,8 @@ impl Mesh {
         self.end_with(step, message, evidence, DeliveryState::NotConfirmed)
     }
 
-    /// When a message that nobody has acknowledged is to be looked at, by our
-    /// clock: when its envelope is to be replaced, or daily while it has none.
+    /// Returns when, by our clock, to check an unacknowledged message: when its envelope is due for
+    /// replacement, or daily if it has none.
     pub(crate) fn next_look(&self, now: Now, held: Option<&HeldEnvelope>) -> UnixMillis {
         let daily = now.wall.saturating_add(DAILY);
         match held {
@@ -147,8 +147,8 @@ impl Mesh {
         }
     }
 
-    /// When a message that went into another envelope is tried again: no later than
-    /// before, if somebody has acknowledged it.
+    /// Returns the retry time for a resealed message. If it was acknowledged, the retry is no later
+    /// than previously scheduled.
     // req: GSP-19
     pub(super) fn try_after_sealing(
         &self,
@@ -163,8 +163,8 @@ impl Mesh {
         message.next_try.map_or(at, |before| at.min(before))
     }
 
-    /// When an envelope that nobody confirmed is to be replaced, by our clock; its
-    /// own expiry is by the contact's.
+    /// Returns when, by our clock, an unconfirmed envelope must be replaced. Its expiry is by the
+    /// contact's clock.
     pub(super) fn replace_at(&self, now: Now, held: &HeldEnvelope) -> UnixMillis {
         let theirs = held.envelope.header().expires_at.saturating_sub(LIFE_LEFT_MIN);
         let offset_ms = self.their_offset_ms(&held.contact, now);
@@ -172,13 +172,13 @@ impl Mesh {
         ours.min(now.wall.saturating_add(ENVELOPE_LIFE_MAX))
     }
 
-    /// After a start: no try can be due later than an envelope lives, unless our
-    /// clock was wrong when that was noted.
+    /// At startup, reschedules retries that are further away than an envelope's lifetime. Those
+    /// were recorded with a wrong clock.
     pub(crate) fn check_tries<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.bring_forward(step, ENVELOPE_LIFE_MAX)
     }
 
-    /// Our clock went back: what was to come soon would come long after.
+    /// Reschedules retries after our clock jumped back, which would otherwise delay them.
     pub(crate) fn bring_tries_forward<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -186,7 +186,7 @@ impl Mesh {
         self.bring_forward(step, DAILY)
     }
 
-    /// Notes a try anew where it is due later than `longest` from now.
+    /// Reschedules every retry that is due more than `longest` from now.
     // req: GSP-41
     fn bring_forward<R: Read>(
         &mut self,
@@ -226,7 +226,7 @@ impl Mesh {
         Ok(Ok(Outcome::Done))
     }
 
-    /// Ends the efforts for a message because the user wants that.
+    /// Stops delivery of a message at the user's request.
     pub(crate) fn give_up<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -236,7 +236,7 @@ impl Mesh {
         self.end_with(step, message, evidence, DeliveryState::Cancelled)
     }
 
-    /// Writes down why the efforts for a message end, and ends them.
+    /// Records why delivery of a message ends, and stops it.
     fn end_with<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -251,7 +251,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Nothing more is to be done for a message.
+    /// Cancels a message's retries and purges its envelope.
     pub(crate) fn stop_trying<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -265,7 +265,7 @@ impl Mesh {
         }
     }
 
-    /// A timed try goes round again, to contacts who do not have it yet.
+    /// On a timed retry, reoffers the envelope to contacts who do not have it yet.
     fn spread_again<R: Read>(&mut self, step: &mut Step<'_, R>, held: &HeldEnvelope) {
         let envelope_id = held.envelope.id();
         // req: REQ-05

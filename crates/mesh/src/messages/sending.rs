@@ -1,4 +1,4 @@
-//! From the user's words to an envelope, and into another one where that must be.
+//! Composing, sealing and resealing outgoing messages.
 
 use core::time::Duration;
 
@@ -49,8 +49,8 @@ impl Mesh {
         Ok(Outcome::Queued { message_id, state })
     }
 
-    /// Writes a message to a contact and sends it on its way. None when there is no
-    /// such contact, or the body is beyond its limits.
+    /// Creates a message to a contact and starts its delivery. Returns `None` if the contact is
+    /// unknown or the body exceeds its limits.
     pub(crate) fn compose<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -109,7 +109,7 @@ impl Mesh {
         step.state_changed(message_id, to, state);
         match held {
             Some(held) => self.hold(step, held),
-            // Their newest card may be there.
+            // Their card drop may hold a newer card.
             None => self.relays.read_drop_soon(to),
         }
         Some((message_id, state))
@@ -126,7 +126,8 @@ impl Mesh {
         self.seal_by(step, to, signed, purpose, None)
     }
 
-    /// As above; with `clock` the expiry is for somebody else's clock.
+    /// Seals to a contact's newest valid key. If `clock` is given, the expiry is based on that
+    /// third party's time.
     pub(super) fn seal_by<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -139,7 +140,7 @@ impl Mesh {
         let known = self.people.get(to)?;
         // req: REQ-03
         let asks = matches!(signed.fields().body, Body::ContactRequest { .. });
-        // What was written for another identity of theirs opens for nobody else.
+        // A message addressed to the contact's former identity would not open for the new one.
         if signed.fields().audience != *to {
             return None;
         }
@@ -157,14 +158,14 @@ impl Mesh {
             &mut self.messages.ahead,
             &mut *self.entropy,
         );
-        // There may be a key by now that is erased sooner than the one that was left.
+        // They may by now have a key that is erased sooner than the one we had left.
         if has_ended {
             self.relays.look_for_newer_key(*to);
         }
         held
     }
 
-    /// Seals to the card of somebody who is no contact yet.
+    /// Seals to the card of a user who is not a contact yet.
     pub(super) fn seal_to_stranger<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -184,7 +185,8 @@ impl Mesh {
         )
     }
 
-    /// Makes an envelope durable and hands it over if its recipient is linked.
+    /// Stores an envelope and starts its delivery, handing it over at once if the recipient is
+    /// linked.
     pub(super) fn hold<R: Read>(&mut self, step: &mut Step<'_, R>, held: HeldEnvelope) {
         step.write(Write::PutEnvelope(Box::new(held.clone())));
         self.links.direct_first(&held, step.now.mono);
@@ -193,8 +195,8 @@ impl Mesh {
         self.leave_at_relays(&held, step.now.mono);
     }
 
-    /// Puts a message into a new envelope, the first or instead of the old one,
-    /// and returns that. Without a valid key everything stays as it is.
+    /// Seals a message into a new envelope, replacing any old one, and returns it. Does nothing if
+    /// there is no valid key.
     pub(super) fn seal_again<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -203,8 +205,8 @@ impl Mesh {
         self.seal_again_by(step, message, None)
     }
 
-    /// A carrier has refused a message's envelope because of the expiry: the message
-    /// goes into one that expires by that carrier's clock.
+    /// Reseals a message with an expiry based on the clock of a carrier that rejected its
+    /// envelope's expiry.
     pub(super) fn seal_for_clock<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -214,7 +216,7 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let now = step.now.mono;
         self.messages.sealed_for_clock.retain(|_, at| now.since(*at) < RESEAL_FOR_CLOCK_AFTER);
-        // Carriers whose clocks differ must not keep us sealing.
+        // Carriers with differing clocks must not make us reseal endlessly.
         // req: CAR-18
         if self.messages.sealed_for_clock.contains_key(message_id) {
             return Ok(());
@@ -234,18 +236,18 @@ impl Mesh {
         mut message: OutgoingMessage,
         clock: Option<UnixMillis>,
     ) -> Option<HeldEnvelope> {
-        // What is done with, the user's giving up included, is never sealed.
+        // Never seal a message in a final state, including a cancelled one.
         if DeliveryState::of(&message).is_final() {
             return None;
         }
         let signature = Signature::from_bytes(message.signature);
-        // Else the store's checks speak of damage; nothing can be sealed here.
+        // On failure the store's integrity checks report the damage; nothing can be sealed.
         let signed = SignedMessage::from_stored(message.signed.clone(), signature).ok()?;
         let (id, to) = (message.message_id, message.contact);
         let held = self.seal_by(step, &to, &signed, Purpose::Message(id), clock)?;
         if let Some(old) = message.envelope_id {
             self.drop_envelope(step, old);
-            // Somebody may carry it still: it does not come back to us.
+            // A carrier may still hold the old envelope. Do not accept it back.
             let until = step.now.wall.saturating_add(ENVELOPE_LIFE_MAX);
             step.write(Write::Seen { envelope_id: old, until, purge_key: None });
         }
@@ -262,8 +264,8 @@ impl Mesh {
         Some(held)
     }
 
-    /// Whether its recipient has another key or mailbox by now than this envelope
-    /// is for.
+    /// Returns true if the recipient now has a newer key or a different mailbox than the envelope
+    /// uses.
     pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope) -> bool {
         let known = self.people.get(&held.contact);
         let Some(card) = known.and_then(Known::any_card) else { return false };
@@ -276,35 +278,35 @@ impl Mesh {
         let newest = card.newest_sealing_key(self.their_now(&held.contact, now));
         let mut keys = card.sealing_keys().iter();
         let used = keys.find(|entry| key_id(&entry.public[..]) == header.key_id);
-        // A key for days ends before the one beside it, and is no older for that.
+        // Compare start times: a day key expires before the long-lived key without being older.
         newest.is_some_and(|newest| {
             mailbox != header.mailbox || used.is_none_or(|used| used.not_before < newest.not_before)
         })
     }
 
-    /// Whether a key is known to which this contact's mail can be sealed now.
+    /// Returns true if we know a currently valid sealing key for this contact.
     pub(crate) fn can_seal(&self, contact: &IdentityKey, now: Now) -> bool {
         let card = self.people.get(contact).and_then(|known| known.card.as_ref());
         let their_now = self.their_now(contact, now);
         card.is_some_and(|card| card.newest_sealing_key(their_now).is_some())
     }
 
-    /// Whether a key is known to which a request to this contact can be sealed now.
+    /// Returns true if we know a currently valid key for sealing a contact request to this contact.
     pub(super) fn can_ask(&self, contact: &IdentityKey, now: Now) -> bool {
         let card = self.people.get(contact).and_then(Known::any_card);
         card.is_some_and(|card| card.newest_sealing_key(self.their_now(contact, now)).is_some())
     }
 }
 
-/// Where mail of this kind goes; an intro card has one mailbox for all.
+/// Returns the card's mailbox of this kind. An intro card has only the intro mailbox.
 fn mailbox_of(card: &Card, kind: MailboxKind) -> MailboxKey {
     let contact = card.contact_mailbox().filter(|_| kind == MailboxKind::Contact);
     contact.unwrap_or_else(|| card.intro_mailbox())
 }
 
-/// Seals for whoever's card this is: for contacts' mail, or, by an intro card or when we are
-/// none, for strangers'. `their_now` is by the recipient's clock; the expiry is for
-/// `clock`, where that is somebody else's.
+/// Seals a message for the card's owner: to the contact mailbox, or to the intro mailbox if this is
+/// an intro card or we are not a contact. `their_now` is the recipient's time. If `clock` is given,
+/// the expiry is based on it instead.
 fn seal_to_card(
     (card, kind): (&Card, MailboxKind),
     (their_now, clock): (UnixMillis, Option<UnixMillis>),
@@ -317,7 +319,7 @@ fn seal_to_card(
     let entry = card.newest_sealing_key(their_now)?;
     let key = ahead.take(&entry.public[..], entropy)?;
     let mailbox = mailbox_of(card, kind);
-    // An hour less than the longest life, because expiries are rounded up.
+    // One hour less than the maximum lifetime, because expiries are rounded up.
     // req: ENV-11, SEA-41
     let life = ENVELOPE_LIFE_MAX.saturating_sub(Duration::from_secs(3600));
     let latest = entry.not_after.saturating_add(life);

@@ -1,4 +1,4 @@
-//! The contacts, found by who they are and by what they are called.
+//! Contacts, indexed by identity and by name.
 
 use core::ops::Deref;
 use std::collections::BTreeMap;
@@ -7,16 +7,17 @@ use tortalk_model::IdentityKey;
 
 use super::Known;
 
-/// All contacts. Reading is that of a map; what changes names or people goes through here.
+/// All contacts. Derefs to a map for reading. Insertions, removals and renames go through its
+/// methods, which maintain the name index.
 #[derive(Default)]
 pub(super) struct Book {
     known: BTreeMap<IdentityKey, Known>,
-    /// How many have a name, in the form in which names are compared.
+    /// Number of contacts per normalised name.
     called: BTreeMap<String, usize>,
 }
 
 impl Book {
-    /// Somebody is a contact from now on, or another one under the same key.
+    /// Inserts or replaces a contact.
     pub(super) fn insert(&mut self, identity: IdentityKey, known: Known) {
         self.remove(&identity);
         *self.called.entry(known.alike.clone()).or_default() += 1;
@@ -29,17 +30,17 @@ impl Book {
         Some(gone)
     }
 
-    /// For everything but their name.
+    /// Returns a mutable entry. Must not be used to change the name.
     pub(super) fn get_mut(&mut self, identity: &IdentityKey) -> Option<&mut Known> {
         self.known.get_mut(identity)
     }
 
-    /// For everything but their names.
+    /// Returns all entries mutably. Must not be used to change names.
     pub(super) fn values_mut(&mut self) -> impl Iterator<Item = &mut Known> {
         self.known.values_mut()
     }
 
-    /// They are called so from now on.
+    /// Sets a contact's name.
     pub(super) fn call(&mut self, identity: &IdentityKey, name: &str) {
         let Some(known) = self.known.get_mut(identity) else { return };
         name.clone_into(&mut known.contact.name);
@@ -49,7 +50,7 @@ impl Book {
         self.forget_name(&before);
     }
 
-    /// Whether anybody but `identity` has this name, which is in the form for comparing.
+    /// Returns true if a contact other than `identity` has the normalised name `alike`.
     pub(super) fn is_taken(&self, alike: &str, identity: &IdentityKey) -> bool {
         let own = self.known.get(identity).is_some_and(|known| known.alike == alike);
         self.called.get(alike).is_some_and(|&count| count > usize::from(own))

@@ -1,4 +1,4 @@
-//! One person, as far as they are known.
+//! In-memory state of one contact.
 
 use core::time::Duration;
 
@@ -13,32 +13,33 @@ use crate::write::Contact;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
-/// Somebody in the store, with what was parsed or learnt in this run.
+/// A stored contact, plus parsed and transient state.
 pub(crate) struct Known {
     pub(crate) contact: Contact,
-    /// Their name in the form in which names are compared.
+    /// The normalised name, for comparison.
     pub(super) alike: String,
     /// The parsed form of `contact.card`.
     pub(crate) card: Option<Card>,
-    /// Their card for strangers, as long as there is no other.
+    /// Their intro card, used until we have their contact card.
     pub(crate) intro_card: Option<Card>,
-    /// Their clock minus ours, as their last hello told.
+    /// Their clock minus ours, from their last hello.
     pub(crate) clock_offset_ms: Option<i64>,
-    /// Missing messages that the user was last told of.
+    /// Number of missing messages last reported to the user.
     pub(crate) gap_shown: u64,
-    /// When resend requests of theirs were answered, lately.
+    /// Times at which their recent resend requests were answered.
     pub(crate) resent_at: Vec<MonoMillis>,
-    /// The same of those without an end.
+    /// The same for open-ended resend requests.
     pub(crate) resent_open_at: Vec<MonoMillis>,
-    /// Envelopes of that answer whose messages have receipts: they end by themselves.
+    /// Envelopes in the last resend response whose messages already have receipts. They expire on
+    /// their own.
     pub(crate) resent: Vec<EnvelopeId>,
-    /// They have shown another store, and no card since.
+    /// True if they have reported a new store and sent no card since.
     pub(crate) store_is_new: bool,
-    /// How much of what they write is stored.
+    /// Storage quota for their messages.
     pub(crate) allowance: Budget,
-    /// The user knows that it is used up.
+    /// True if the user was told that the quota is exhausted.
     pub(crate) too_much_shown: bool,
-    /// Somebody else says, too, that they have taken this identity's place.
+    /// True if a second identity has also claimed to succeed this one.
     pub(crate) claimed_again: bool,
     /// Rate limit on identity changes in this run. A successor inherits it.
     pub(crate) identity_changes: Budget,
@@ -51,8 +52,8 @@ impl Known {
     }
 
     pub(crate) fn new(contact: Contact) -> Self {
-        // A card that no longer parses is as good as none: a new one will come. Its signatures
-        // were checked before it got into a contact.
+        // Treat a card that no longer parses as absent; a new one will arrive. Its signatures were
+        // verified before it was stored.
         let reread = |bytes: &Option<Vec<u8>>| Card::reread(bytes.as_deref()?).ok();
         let (card, intro_card) = (reread(&contact.card), reread(&contact.recovery.ask_by));
         let mut known = Self {
@@ -74,7 +75,7 @@ impl Known {
                 IDENTITY_CHANGES_BURST.into(),
             ),
         };
-        // Whoever was a contact before these hashes were kept has shown one all the same.
+        // Contacts stored before recovery hashes were recorded still have one in their card.
         if let Some(card) = &card {
             known.learn_recovery(card);
         }
@@ -82,13 +83,13 @@ impl Known {
         known
     }
 
-    /// The card that something could be sealed to, their contact card if it is here.
+    /// Returns the card to seal to: the contact card if we have it, otherwise the intro card.
     pub(crate) fn any_card(&self) -> Option<&Card> {
         self.card.as_ref().or(self.intro_card.as_ref())
     }
 
-    /// Whether this card takes the place of the newest that is held, which may have no key
-    /// left at this moment of its owner's clock.
+    /// Returns true if `card` should replace the stored one, which may have no valid key left at
+    /// the owner's time `theirs`.
     pub(crate) fn takes_card(
         &self,
         card: &Card,
@@ -110,7 +111,7 @@ impl Known {
         card.supersedes(held)
     }
 
-    /// Learns the hash of their recovery key, if it is the first. Whether it is.
+    /// Pins the recovery key hash from `card` if none is known yet. Returns true if it did.
     pub(crate) fn learn_recovery(&mut self, card: &Card) -> bool {
         let hash = &mut self.contact.recovery.hash;
         // req: IDN-60
@@ -122,12 +123,12 @@ impl Known {
     }
 }
 
-/// How a contact's card got here.
+/// The source of a contact's card.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CardSource {
-    /// Its owner shows it on a link, or has put it into a message: whatever the clocks said
-    /// when it was made, they mean it.
+    /// Sent by its owner on a link or in a message. It is authoritative regardless of the clock it
+    /// was made with.
     Owner,
-    /// From a drop or as a file; it may be of any age, and somebody else chose the moment.
+    /// From a drop or a file. It may be of any age, and a third party chose when to present it.
     Passed,
 }

@@ -1,5 +1,4 @@
-//! What contacts are called: as the user says, else as they call themselves, and nobody as
-//! somebody else.
+//! Contact names: chosen by the user, otherwise taken from the card, and always unique.
 
 use tortalk_keys::card::Card;
 use tortalk_model::IdentityKey;
@@ -11,18 +10,19 @@ use crate::ready::{Event, Outcome};
 use crate::step::Step;
 use crate::write::Standing;
 
-/// Digits of somebody's identity that are a name as long as there is no other.
+/// Number of hex digits of an identity used as a placeholder name.
 const SHORT: usize = 8;
 
 /// A name that no other contact has.
 pub(crate) struct FreeName {
     pub(crate) name: String,
-    /// The one that was wanted, where another contact has it.
+    /// The requested name, if another contact already has it.
     pub(crate) wanted: Option<String>,
 }
 
 impl FreeName {
-    /// What came of giving it to somebody.
+    /// Returns the command outcome for assigning this name, and emits an event if the requested
+    /// name was taken.
     pub(crate) fn outcome<R: Read>(self, step: &mut Step<'_, R>, identity: IdentityKey) -> Outcome {
         let Self { name, wanted: Some(wanted) } = self else { return Outcome::Contact(identity) };
         step.ready.events.push(Event::NameTaken { identity, name, wanted: wanted.clone() });
@@ -31,7 +31,7 @@ impl FreeName {
 }
 
 impl People {
-    /// This name, or with a number behind it where another contact has it already.
+    /// Returns `wanted`, with a numeric suffix if another contact already has that name.
     pub(crate) fn free_name(&self, identity: &IdentityKey, wanted: &str) -> FreeName {
         let wanted = wanted.trim();
         let is_taken = |name: &str| self.contacts.is_taken(&tortalk_textnorm::name(name), identity);
@@ -41,7 +41,7 @@ impl People {
         let numbered = |number: usize| {
             let number = format!(" ({number})");
             let room = wanted.floor_char_boundary(NAME_BYTES_MAX - number.len());
-            // What is cut off may have been joined to what is left.
+            // Truncation may leave a dangling joiner.
             let begin = wanted[..room].trim_end_matches(['\u{200c}', '\u{200d}', ' ']);
             format!("{begin}{number}")
         };
@@ -50,8 +50,8 @@ impl People {
         FreeName { name, wanted: Some(wanted.to_owned()) }
     }
 
-    /// Who is called by the start of their key, because nothing else was known when they were
-    /// added, is called as they call themselves from now on. Whether that is so now.
+    /// Replaces a contact's placeholder name with the name on their card. Returns true if the name
+    /// changed.
     pub(crate) fn learn_name<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -71,12 +71,12 @@ impl People {
     }
 }
 
-/// Whether nobody can be called so.
+/// Returns true if `name` is blank.
 pub(crate) fn is_empty(name: &str) -> bool {
     name.trim().is_empty()
 }
 
-/// The start of somebody's identity, for a name.
+/// Returns the placeholder name: the first digits of the identity.
 pub(crate) fn short(identity: &IdentityKey) -> String {
     identity.to_string().chars().take(SHORT).collect()
 }

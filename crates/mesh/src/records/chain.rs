@@ -1,4 +1,4 @@
-//! A contact's chain of numbered messages, as far as it came here.
+//! Tracking of the messages received in a contact's chain.
 
 use core::time::Duration;
 
@@ -10,36 +10,36 @@ use tortalk_seal::ResendRequest;
 
 use crate::clocks::has_passed;
 
-/// A contact's chain as far as it came here.
+/// The receive state of a contact's chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PeerChain {
-    /// Which chain.
+    /// The chain's id.
     pub chain_id: ChainId,
-    /// The number after the largest that came.
+    /// One more than the highest counter received.
     pub next: u64,
-    /// What did not come of those before, ascending; at most 64 ranges.
+    /// The gaps below `next`, ascending; at most 64 ranges.
     pub missing: Vec<MissingRange>,
     /// Our last resend request.
     pub asked: Option<MessageId>,
-    /// When that was made, by our clock.
+    /// Time of that request, by our clock.
     pub asked_at: Option<UnixMillis>,
-    /// Chains that came before this one, the latest last; at most eight.
+    /// Up to eight earlier chains, most recent last.
     pub earlier: Vec<ChainId>,
 }
 
-/// Numbers of messages that did not come, both ends included.
+/// An inclusive range of missing counters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MissingRange {
-    /// The first.
+    /// The first missing counter.
     pub from: u64,
-    /// The last.
+    /// The last missing counter.
     pub to: u64,
-    /// When it was noticed, by our clock.
+    /// When the gap was detected, by our clock.
     pub since: UnixMillis,
 }
 
 impl PeerChain {
-    /// A chain of which `counter` is the first message that came, after those.
+    /// Creates a chain that follows `earlier` and whose first received message is `counter`.
     pub(crate) fn begin(
         chain_id: ChainId,
         earlier: Vec<ChainId>,
@@ -48,8 +48,8 @@ impl PeerChain {
     ) -> Self {
         let mut chain =
             Self { chain_id, next: 1, missing: Vec::new(), asked: None, asked_at: None, earlier };
-        // Further back it is not a gap but a past that we do not know: the contact
-        // was one before, and was removed.
+        // A larger distance is not a gap but unknown history: the contact was removed and added
+        // again.
         if counter > RESEND_MESSAGES_MAX as u64 {
             chain.next = counter;
         }
@@ -79,7 +79,7 @@ impl PeerChain {
         }
     }
 
-    /// This chain and those before it, for one that takes its place.
+    /// Returns this chain and its predecessors, as the history of its replacement.
     pub(crate) fn replaced(mut self) -> Vec<ChainId> {
         self.earlier.push(self.chain_id);
         if self.earlier.len() > CHAINS_EARLIER_MAX {
@@ -88,7 +88,7 @@ impl PeerChain {
         self.earlier
     }
 
-    /// How many messages have been missing for this time.
+    /// Returns the number of messages that have been missing for at least `age`.
     pub fn missing_for(&self, age: Duration, now: UnixMillis) -> u64 {
         // req: DLV-21
         self.old(age, now).map(|range| (range.to - range.from).saturating_add(1)).sum()
@@ -102,7 +102,7 @@ impl PeerChain {
         self.missing.iter().filter(move |range| has_passed(range.since, age, now))
     }
 
-    /// What is to be asked for now: as much as one answer may bring.
+    /// Returns the resend request that is due, limited to what fits in one response.
     pub(crate) fn to_ask(&self, now: UnixMillis) -> Option<ResendRequest> {
         let mut old = self.old(RESEND_ASKED_AFTER, now);
         let first = old.next()?;

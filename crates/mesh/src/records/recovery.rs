@@ -1,4 +1,4 @@
-//! What is kept for the day on which a key is lost or stolen.
+//! Stored state for recovery from a lost or stolen key.
 
 use core::fmt;
 use tortalk_keys::card::Items;
@@ -6,23 +6,23 @@ use tortalk_keys::recovery::Statement;
 
 use tortalk_model::{IdentityKey, RecoveryHash};
 
-/// What is known of a contact for the day on which their key is lost.
+/// A contact's recovery state.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Recovery {
-    /// The hash of their recovery key, as it was first learned: it stays.
+    /// The hash of their recovery key, pinned on first use.
     pub hash: Option<RecoveryHash>,
-    /// What that key has said of their identity.
+    /// The retirement of their identity, if that key has declared one.
     pub ended: Option<Ended>,
-    /// The identity whose place theirs has taken.
+    /// The identity that theirs succeeded.
     pub before: Option<IdentityKey>,
-    /// Their contact card from when they knew us by an earlier identity: by it we ask them like
-    /// a stranger, until they have accepted this one.
+    /// Their contact card from when they knew us by an earlier identity. Used to send them a
+    /// contact request until they accept our new one.
     pub ask_by: Option<Vec<u8>>,
 }
 
 impl fmt::Debug for Recovery {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // The card holds keys that only contacts have.
+        // Omit the card, which holds contact-only secrets.
         f.debug_struct("Recovery")
             .field("hash", &self.hash)
             .field("ended", &self.ended)
@@ -31,30 +31,30 @@ impl fmt::Debug for Recovery {
     }
 }
 
-/// Why an identity is nobody's any more.
+/// The reason an identity was retired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ended {
-    /// This one has taken its place.
+    /// It was succeeded by this identity.
     Moved(IdentityKey),
-    /// It was given up.
+    /// It was revoked.
     Revoked,
 }
 
-/// What our own cards say for the day on which our key is lost.
+/// The recovery data published in our own cards.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OwnRecovery {
     /// The hash of our recovery key, once there is one.
     pub hash: Option<RecoveryHash>,
-    /// By what we take the place of earlier identities, the earliest first.
+    /// The succession statements of our earlier identities, oldest first.
     pub earlier: Vec<Statement>,
-    /// What our recovery key says of this identity, when it is given up.
+    /// Our recovery key's statement that retires this identity, if any.
     pub end: Option<Statement>,
-    /// What those who knew an earlier identity are told when we ask them.
+    /// Text of the contact requests sent to the contacts of an earlier identity.
     pub greeting: String,
 }
 
 impl OwnRecovery {
-    /// The `ext` of our cards, with what belongs to this.
+    /// Returns `ext` with the recovery items added.
     pub(crate) fn added_to(&self, ext: &[u8]) -> Vec<u8> {
         let items = Items::of(ext).earlier(&self.earlier);
         let items = self.hash.iter().fold(items, |items, hash| items.recovery(hash));

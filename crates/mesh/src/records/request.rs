@@ -1,4 +1,4 @@
-//! Somebody who asks to be a contact, until the user has decided.
+//! Pending contact requests.
 
 use core::fmt;
 use core::net::IpAddr;
@@ -6,16 +6,16 @@ use core::net::IpAddr;
 use tortalk_model::limits::{REQUESTS_PER_ADDRESS_MAX, REQUESTS_PER_RELAY_MAX};
 use tortalk_model::{IdentityKey, MessageId, RelayKey, SignedHash, UnixMillis};
 
-/// Somebody who asks to be a contact; waits for the user.
+/// A contact request awaiting the user's decision.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ContactRequest {
-    /// Who, proved by the message's signature.
+    /// The requester, authenticated by the message's signature.
     pub identity: IdentityKey,
-    /// What they call themselves; may be empty, and may be anybody's name.
+    /// The self-chosen name. It may be empty and may impersonate anyone.
     pub name: String,
-    /// Their contact card, checked.
+    /// The requester's validated contact card.
     pub card: Vec<u8>,
-    /// What they say; at most 1,024 bytes, may be empty.
+    /// The accompanying text: at most 1,024 bytes, may be empty.
     pub text: String,
     /// The message's id.
     pub message_id: MessageId,
@@ -25,13 +25,13 @@ pub struct ContactRequest {
     pub sent_at: UnixMillis,
     /// When it was stored here, by our clock.
     pub received_at: UnixMillis,
-    /// How it came.
+    /// The source of the request.
     pub source: RequestSource,
 }
 
 impl fmt::Debug for ContactRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // The card holds keys that only contacts have; the text is private.
+        // Omit the card, which holds contact-only secrets, and the private text.
         f.debug_struct("ContactRequest")
             .field("identity", &self.identity)
             .field("message_id", &self.message_id)
@@ -40,17 +40,17 @@ impl fmt::Debug for ContactRequest {
     }
 }
 
-/// How a request came; how many may come so is limited.
+/// The source of a request. Each source has its own limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RequestSource {
-    /// On a link with somebody at this address.
+    /// A link with a peer at this address.
     Address(IpAddr),
-    /// From a relay.
+    /// A relay.
     Relay(RelayKey),
 }
 
 impl RequestSource {
-    /// How many open requests may have come so.
+    /// Returns the maximum number of pending requests from this source.
     pub(crate) fn limit(self) -> usize {
         match self {
             // req: REQ-18

@@ -1,4 +1,4 @@
-//! A relay's word that it stored an envelope, as it is kept.
+//! The stored form of a relay's storage receipt.
 
 use tortalk_keys::Signature;
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
@@ -8,8 +8,8 @@ use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
 
 use crate::relay::StorageReceipt;
 
-/// The proof of [`crate::Evidence::AtRelay`]: everything that was signed, and
-/// which of the envelopes held the message.
+/// The proof in [`crate::Evidence::AtRelay`]: the complete signed receipt and the id of the
+/// envelope that held the message.
 ///
 /// ```text
 /// envelope_id 32 ‖ time u64 ‖ store_until u64 ‖ count u16 ‖ [envelope_id 32]* ‖ signature 64
@@ -18,13 +18,12 @@ use crate::relay::StorageReceipt;
 pub struct StorageProof {
     /// The envelope that held the message.
     pub envelope_id: EnvelopeId,
-    /// The relay's word.
+    /// The relay's signed receipt.
     pub receipt: StorageReceipt,
 }
 
 impl StorageProof {
-    /// The layout's bytes. Of more ids than a receipt may have the first 65,535
-    /// are written; none that verifies has so many.
+    /// Encodes the proof. Writes at most 65,535 ids, far more than a valid receipt can have.
     pub fn to_bytes(&self) -> Vec<u8> {
         let StorageReceipt { time, store_until, ids, signature } = &self.receipt;
         let count = u16::try_from(ids.len()).unwrap_or(u16::MAX);
@@ -37,10 +36,11 @@ impl StorageProof {
         ids.fold(writer, |writer, id| writer.raw(id.as_bytes())).raw(signature).into_vec()
     }
 
-    /// Reads the layout.
+    /// Decodes a proof.
     ///
     /// # Errors
-    /// When the bytes are not the layout.
+    ///
+    /// If the bytes do not match the layout.
     pub fn parse(bytes: &[u8]) -> Result<Self, LayoutError> {
         let mut reader = Reader::new(bytes);
         let envelope_id = EnvelopeId::from_bytes(reader.array("envelope_id")?);
@@ -57,7 +57,7 @@ impl StorageProof {
         Ok(Self { envelope_id, receipt })
     }
 
-    /// Whether this relay signed that it stored the envelope.
+    /// Returns true if `relay` signed that it stored the envelope.
     pub fn holds_for(&self, relay: &RelayKey) -> bool {
         let StorageReceipt { time, store_until, ids, signature } = &self.receipt;
         let claim = ReceiptClaim { time: *time, store_until: *store_until, ids };

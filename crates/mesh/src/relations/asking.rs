@@ -1,4 +1,4 @@
-//! Asking others to accept us, and telling them that we did (spec/contacts.md).
+//! Outgoing contact requests and acceptances (spec/contacts.md).
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::invite::Invite;
@@ -23,10 +23,10 @@ impl Mesh {
         Ok(())
     }
 
-    /// Asks somebody whom the user has added to accept us, unless they have.
+    /// Sends a contact request to a newly added user, unless they have already accepted us.
     ///
-    /// Without a text there is nothing to be asked before their intro card says
-    /// to which key: they may be about to show that they have accepted us.
+    /// A request without text is deferred until their intro card provides a key, since they may be
+    /// about to show that they have accepted us.
     pub(super) fn ask<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -37,7 +37,7 @@ impl Mesh {
         // req: REQ-01
         if known.card.is_some() {
             if !text.is_empty() {
-                // Long enough and short enough: it is queued.
+                // The length was already validated, so this succeeds.
                 let _queued = self.send_text(step, *identity, text);
                 self.contact_changed(step, identity);
             }
@@ -57,15 +57,14 @@ impl Mesh {
             return Ok(());
         }
         if let Some(message) = open {
-            // What is said now takes its place.
+            // The new request replaces the open one.
             self.give_up(step, &message)?;
         }
         self.request_when_answerable(step, identity, text);
         Ok(())
     }
 
-    /// Makes a request as soon as its answer can find us: our card in it cannot be
-    /// changed later.
+    /// Sends a request once the answer can reach us. Our card in it cannot be changed later.
     fn request_when_answerable<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -84,7 +83,7 @@ impl Mesh {
         self.make_request(step, identity, text);
     }
 
-    /// Makes the requests that waited for a relay of ours.
+    /// Sends the requests that were waiting for one of our relays.
     pub(crate) fn ask_who_waits<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let waiting = |known: &&Known| {
             let has_intro = known.intro_card.is_some();
@@ -97,8 +96,7 @@ impl Mesh {
         }
     }
 
-    /// As above for one contact, whose intro card is here or who has something to
-    /// be told.
+    /// Sends the deferred request to one contact, for whom we have an intro card or a text.
     fn ask_what_waits<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
         let Some(known) = self.people.get_mut(identity) else { return };
         let text = known.contact.asking.take();
@@ -124,7 +122,7 @@ impl Mesh {
         self.contact_changed(step, identity);
     }
 
-    /// Our request to a contact, as long as nothing has answered it.
+    /// Returns our request to a contact if it is still unanswered.
     fn open_request<R: Read>(
         &self,
         step: &Step<'_, R>,
@@ -139,7 +137,7 @@ impl Mesh {
         self.people.get(identity).and_then(|known| known.contact.requested)
     }
 
-    /// Somebody's intro card is here: a request can be sealed to its key.
+    /// Handles a user's intro card, which provides the key for sealing a request.
     pub(crate) fn take_intro_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -155,7 +153,7 @@ impl Mesh {
             return;
         }
         let has_learned = known.learn_recovery(&card);
-        // One for contacts is here from the time when they knew us by an earlier identity.
+        // A contact card here dates from when they knew us by an earlier identity.
         let newer = known.intro_card.as_ref().is_none_or(|held| {
             (card.supersedes(held) || held.contact().is_some())
                 && (source == CardSource::Owner || !card.is_ahead_of(step.now.wall))
@@ -168,12 +166,13 @@ impl Mesh {
             self.links.look_again_for(identity);
             self.messages.consider(identity, Cause::Change);
         }
-        // Whoever is linked can answer there.
+        // A linked peer can answer over the link.
         // req: REQ-01
         self.ask_what_waits(step, identity);
     }
 
-    /// Their contact card is here: what waited to be said with a request is said.
+    /// Sends the text of a deferred request as an ordinary message, now that the contact card has
+    /// arrived.
     pub(super) fn say_what_waited<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -181,7 +180,7 @@ impl Mesh {
     ) {
         let waiting = self.people.get_mut(identity).and_then(|k| k.contact.asking.take());
         if let Some(text) = waiting {
-            // Nobody need be asked any more; words are words.
+            // No request is needed any more, but the text must still be delivered.
             if !text.is_empty() {
                 let _queued = self.send_text(step, *identity, text);
             }
@@ -189,7 +188,7 @@ impl Mesh {
         }
     }
 
-    /// Tells somebody that they are a contact from now on, as this request asked.
+    /// Sends the acceptance of `request`.
     pub(crate) fn send_accept<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -202,7 +201,7 @@ impl Mesh {
         self.compose(step, identity, Body::ContactAccept { request, card });
     }
 
-    /// A contact has accepted us: that answers the request that they name, no other.
+    /// Handles a contact's acceptance, which answers only the request it names.
     pub(crate) fn take_accept<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -210,7 +209,7 @@ impl Mesh {
         answered: &MessageId,
     ) -> Result<(), R::Error> {
         let sender = opened.sender();
-        // Words that they have not seen go on, and have their receipt like any message.
+        // A request that they have not seen stays in flight and gets an ordinary receipt.
         // req: REQ-33
         if self.request_to(&sender) != Some(*answered) {
             return Ok(());

@@ -1,4 +1,4 @@
-//! Adding somebody, their cards, and what the user says of them.
+//! Adding, renaming, blocking and verifying contacts, and accepting their cards.
 
 use tortalk_keys::card::Card;
 use tortalk_keys::name;
@@ -84,7 +84,7 @@ impl Mesh {
         }
     }
 
-    /// Adding somebody who is there already: unblocks, renames, takes the card.
+    /// Re-adds an existing entry: unblocks it, renames it and takes the card.
     fn accept_again<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -95,7 +95,7 @@ impl Mesh {
     ) -> Result<CommandResult, R::Error> {
         let was = self.people.standing(&identity);
         let free = match was {
-            // Until now they were called by their digits.
+            // Until now they had a placeholder name.
             Some(Standing::Unwanted) => {
                 Some(self.name_for(&identity, &name, card.as_ref().map(|(card, _)| card)))
             }
@@ -130,7 +130,7 @@ impl Mesh {
         }))
     }
 
-    /// Shows a new contact who is linked what only contacts are shown.
+    /// Sends our contact-only mailbox proofs and card to a newly accepted contact that is linked.
     pub(super) fn introduce_ourselves<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -140,7 +140,7 @@ impl Mesh {
             self.prove_mailboxes(step, id);
             self.send_own_card(step, id, 0);
         }
-        // They may carry for others, and others for them.
+        // They can now carry for others, and others for them.
         self.carrying.look_for_offers_again();
     }
 
@@ -177,7 +177,7 @@ impl Mesh {
         Ok(added)
     }
 
-    /// Keeps a contact's card when it is the newest, and seals what waited for it.
+    /// Stores a contact's card if it is the newest, and seals the messages waiting for it.
     pub(crate) fn take_contact_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -203,7 +203,7 @@ impl Mesh {
         if first {
             self.links.let_links_take_again(identity);
         }
-        // What was refused for its key may be taken now, or is sealed again.
+        // Envelopes rejected for their key may now be accepted or resealed.
         self.links.look_again_for(identity);
         self.messages.consider(identity, if anew { Cause::NewStore } else { Cause::Change });
         self.say_what_waited(step, identity);
@@ -259,7 +259,7 @@ impl Mesh {
             return Ok(Err(CommandError::Yourself));
         }
         if standing == Standing::Unwanted && self.people.get(&identity).is_none() {
-            // By a name of theirs they could pass for a contact.
+            // Use a placeholder, since a self-chosen name could impersonate a contact.
             let contact = self.new_contact(step, identity, short(&identity), standing);
             self.people.insert(identity, Known::new(contact));
         }
@@ -278,14 +278,14 @@ impl Mesh {
         } else {
             self.messages.consider(&identity, Cause::Change);
             self.introduce_ourselves(step, &identity);
-            // The card that they know went out of use when they were blocked.
+            // The card they have went out of use when they were blocked.
             // req: REQ-35
             self.send_card_to(step, &identity)?;
         }
         Ok(Ok(Outcome::Contact(identity)))
     }
 
-    /// Somebody who was never a contact may ask again.
+    /// Unblocks a user who was never a contact, so that they can send requests again.
     fn let_ask<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -309,7 +309,8 @@ impl Mesh {
         Ok(Outcome::Contact(identity))
     }
 
-    /// The user's name for somebody, or their own, or the start of their key.
+    /// Chooses a contact's name: the user's choice, else the name on their card, else a
+    /// placeholder.
     fn name_for(&self, identity: &IdentityKey, wanted: &str, card: Option<&Card>) -> FreeName {
         let known = Some(wanted).filter(|name| !is_empty(name));
         let known = known.or_else(|| card.map(Card::called).filter(|name| !is_empty(name)));
@@ -321,7 +322,7 @@ impl Mesh {
         }
     }
 
-    /// Learns the names of those whose cards were here before names were learnt from cards.
+    /// Fills in names for contacts whose cards were stored before names were taken from cards.
     pub(crate) fn learn_names<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for identity in self.people.ids().collect::<Vec<_>>() {
             if self.people.learn_name(step, &identity) {

@@ -1,10 +1,10 @@
-//! One profile in two places: signs that another copy of it is at work, and what a
-//! copy does that was put back or brought to another machine.
+//! Detection of another active copy of this profile, and recovery after a profile is restored or
+//! moved to another host.
 //!
-//! Two copies have the same keys, so each message comes to one of them alone. Only
-//! what happens between them tells: a link with ourselves, a stream of a mailbox
-//! that somebody else takes over, a card of ours that we never signed. A false alarm
-//! is worse than a late one, so what may have been ourselves counts for nothing.
+//! Both copies have the same keys, so each message reaches only one of them. They can be detected
+//! only through their interactions: a link to our own identity, a mailbox stream taken over by
+//! another client, or a card of ours that we never signed. A false alarm is worse than a late one,
+//! so anything that we could have caused ourselves is ignored.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,8 +28,8 @@ use crate::step::Step;
 use crate::write::Write;
 
 impl Elsewhere {
-    /// For how long one sign holds: two that are at work hear each other's beacons
-    /// twice a minute, and take a mailbox from each other every other minute.
+    /// Returns how long this evidence stays valid. Two active copies receive each other's beacons
+    /// twice a minute and take over each other's mailbox every other minute.
     const fn holds_for(self) -> Duration {
         match self {
             Self::Card => Duration::from_secs(600),
@@ -38,47 +38,47 @@ impl Elsewhere {
     }
 }
 
-/// An answer that has not come by then may have been refused, since a contact answers
-/// only so often.
+/// Delay before repeating an unanswered resend request, which the contact's rate limit may have
+/// dropped.
 const ASKED_AGAIN_AFTER: Duration =
     RESEND_ANSWERED_AGAIN_AFTER.saturating_add(Duration::from_secs(60));
-/// Own cards that are remembered one by one.
+/// Maximum own card sequences remembered individually.
 const SIGNED_MAX: usize = 64;
 
-/// What is known of other copies, in this run.
+/// In-memory evidence of other copies.
 pub(super) struct Copies {
-    /// The sign that tells most, and until when it holds.
+    /// The strongest evidence and its expiry.
     sign: Option<(Elsewhere, MonoMillis)>,
-    /// Somebody has shown a card of ours that we never signed.
+    /// True if someone has presented a card of ours that we never signed.
     is_older: bool,
-    /// What tells nothing new: of the cards for strangers, and of those for contacts.
+    /// The known sequences of our intro cards and contact cards.
     cards: [Signed; 2],
-    /// Contacts who were asked for what came after a copy was made.
+    /// Contacts that were asked to resend what they sent after the copy was made.
     asked: BTreeMap<IdentityKey, Asked>,
 }
 
-/// Own cards that are known here.
+/// Known sequences of our own cards of one kind.
 #[derive(Default)]
 struct Signed {
-    /// Those with a sequence up to this one.
+    /// All sequences up to this one are known.
     up_to: u64,
-    /// The sequences of those that were signed since.
+    /// Later sequences that were signed here.
     since: BTreeSet<u64>,
 }
 
-/// A question for all that came later.
+/// An outstanding open-ended resend request.
 #[derive(Clone, Copy)]
 struct Asked {
     id: MessageId,
     at: MonoMillis,
-    /// The first number that was asked for.
+    /// The first counter requested.
     from: u64,
-    /// It is not the first question.
+    /// True if this is a repeated request.
     again: bool,
 }
 
 impl Copies {
-    /// Begins with the own cards in the store.
+    /// Initialises the state from our stored cards.
     pub(super) fn begin(people: &People) -> Self {
         let cards =
             KINDS.map(|kind| Signed { up_to: people.own_seq(kind), since: BTreeSet::new() });
@@ -89,7 +89,7 @@ impl Copies {
         &mut self.cards[place(kind)]
     }
 
-    /// A card was signed here.
+    /// Records a card signed here.
     pub(super) fn signed(&mut self, kind: CardKind, seq: u64) {
         let signed = self.of(kind);
         signed.since.insert(seq);
@@ -100,13 +100,13 @@ impl Copies {
         }
     }
 
-    /// Whether a card with this sequence was signed elsewhere, as far as is known.
+    /// Returns true if a card with this sequence appears to have been signed elsewhere.
     fn is_news(&mut self, kind: CardKind, seq: u64) -> bool {
         let signed = self.of(kind);
         seq > signed.up_to && !signed.since.contains(&seq)
     }
 
-    /// All that others may show from now on is known.
+    /// Marks all sequences up to those of our current cards as known.
     fn know_all(&mut self, people: &People) {
         for kind in KINDS {
             self.of(kind).up_to = people.own_seq(kind);
@@ -120,7 +120,7 @@ impl Relations {
         let before = self.copies.sign;
         let sign = match before {
             None | Some((Elsewhere::Card, _)) => new,
-            // Whoever is at work has signed that card.
+            // The active copy that we already know of signed that card.
             Some(known) if how == Elsewhere::Card => known,
             Some((known, _)) => (known.max(how), new.1),
         };
@@ -130,11 +130,10 @@ impl Relations {
         }
     }
 
-    /// A relay gave the stream of a mailbox of ours to somebody else who has its key.
+    /// Handles a relay handing our mailbox stream to another holder of its key.
     ///
-    /// A young one may have gone to ourselves: what a process sent before it was killed
-    /// can come to the relay after what the next one sent, as long as a relay waits for
-    /// a proof.
+    /// A young stream may have been taken over by ourselves: data sent by a killed process can
+    /// reach the relay after its successor's, for as long as the relay waits for a proof.
     // req: GSP-49
     pub(crate) fn taken_over<R: Read>(&mut self, step: &mut Step<'_, R>, lived: Duration) {
         if lived > PROOF_TIMEOUT {
@@ -144,20 +143,20 @@ impl Relations {
 }
 
 impl Mesh {
-    /// How another copy of this profile has shown itself, while that holds.
+    /// Returns the current evidence of another copy of this profile, if any.
     pub fn elsewhere(&self) -> Option<Elsewhere> {
         self.relations.copies.sign.map(|(how, _)| how)
     }
 
-    /// Whether others know more of this profile than it does itself. The driver does then
-    /// what it does for a copy (see [`crate::Input::Copied`]), once in a run: a contact
-    /// could say so again and again.
+    /// Returns true if others know a newer state of this profile than it has itself. The driver
+    /// then treats it as a copy (see [`crate::Input::Copied`]), but only once per run, since a
+    /// contact could trigger this repeatedly.
     pub const fn is_older_copy(&self) -> bool {
         self.relations.copies.is_older
     }
 
-    /// Whoever is linked with us may be us. An address of our own leads to this very
-    /// process, and that is no copy.
+    /// Checks whether a link's peer is another copy of this profile. A link to this same process,
+    /// through one of our own addresses, does not count.
     // req: GSP-49
     pub(crate) fn look_for_ourselves<R: Read>(&mut self, step: &mut Step<'_, R>, peer: PeerAuth) {
         if peer.identity == self.me() && !self.links.is_own_name(peer.instance_id) {
@@ -165,14 +164,14 @@ impl Mesh {
         }
     }
 
-    /// A relay or a contact has a card of ours with this sequence.
+    /// Handles a relay or contact reporting a card of ours with this sequence.
     pub(crate) fn own_card_seen<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         kind: CardKind,
         seq: u64,
     ) {
-        // Whoever makes up a sequence far ahead would make all later cards worthless.
+        // A forged far-future sequence would invalidate all our later cards.
         let believable = seq <= step.now.wall.saturating_add(CARD_AHEAD_MAX).0;
         if !believable || !self.relations.copies.is_news(kind, seq) {
             return;
@@ -187,8 +186,8 @@ impl Mesh {
         self.relations.found_elsewhere(step, Elsewhere::Card);
     }
 
-    /// This profile is a copy: what was said since it was made is asked for, and
-    /// nothing is numbered as the other copy may have numbered it.
+    /// Recovers after this profile was copied: requests the messages received since, and starts new
+    /// chains so that counters do not collide with the other copy's.
     // req: GSP-47, SEA-53, DLV-31
     pub(crate) fn begin_as_copy<R: Read>(
         &mut self,
@@ -204,8 +203,8 @@ impl Mesh {
             known.contact.next_counter = 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
-        // Before they are asked: what they seal by a card of the other copy may be for a
-        // key that is not here.
+        // Send our card before the resend requests. Replies sealed with the other copy's card may
+        // use a key that we lack.
         self.renew_own_cards(step);
         self.relations.send_card_to_all(step);
         self.give_cards_to(step, usize::MAX)?;
@@ -220,7 +219,7 @@ impl Mesh {
         }
     }
 
-    /// Asks a contact for everything after the last message that is here.
+    /// Asks a contact to resend everything after the last message we have.
     fn ask_for_later<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -228,7 +227,7 @@ impl Mesh {
         again: bool,
     ) {
         let known = self.people.get(contact).filter(|_| self.people.is_accepted(contact));
-        // Who has not accepted us has written nothing.
+        // A contact who has not accepted us has sent nothing.
         let Some(known) = known.filter(|known| known.card.is_some()) else { return };
         let chain = known.contact.their_chain.as_ref();
         let (chain_id, from) =
@@ -240,13 +239,13 @@ impl Mesh {
         }
     }
 
-    /// Forgets a sign that is old, and asks for what went to the other copy. Asks again
-    /// where there was no answer, or one that was as long as one may be.
+    /// Expires old evidence and requests the messages that went to the other copy. Repeats a
+    /// request that got no response or a maximum-size one.
     pub(crate) fn wake_copies<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         let now = step.now.mono;
         if let Some((how, _)) = self.relations.copies.sign.take_if(|(_, until)| now >= *until) {
             step.ready.events.push(Event::ProfileElsewhere { how: None });
-            // What came while two were at work went to one of them.
+            // While both copies were active, each message reached only one of them.
             if how != Elsewhere::Card {
                 self.ask_all_for_later(step);
             }
@@ -259,7 +258,7 @@ impl Mesh {
         for (contact, asked) in due.collect::<Vec<_>>() {
             let question = step.store.outgoing(&asked.id)?;
             if question.is_some_and(|message| !DeliveryState::of(&message).is_final()) {
-                // It is on its way still.
+                // The request is still in flight.
                 self.relations.copies.asked.insert(contact, Asked { at: now, ..asked });
                 continue;
             }

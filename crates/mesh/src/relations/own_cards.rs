@@ -1,4 +1,4 @@
-//! What we tell others about ourselves: the intro card and the contact card.
+//! Signing and refreshing our own intro card and contact card.
 
 use std::sync::Arc;
 
@@ -18,20 +18,20 @@ use crate::ready::Outcome;
 use crate::step::Step;
 use crate::write::{OwnCardBytes, Write};
 
-/// Strangers' cards and those of contacts lie in drops of which anybody can ask when they were
-/// signed. So far apart are the moments that they name.
+/// Maximum random offset between the sequences of our intro and contact cards. Anyone can query a
+/// drop's sequence, which reveals the signing time.
 const APART_MAX_MS: u64 = 12 * 3_600_000;
-/// Clocks that differ by more do not agree on the day.
+/// Clocks that differ by more than this disagree on the day.
 const SAME_DAY_MS: u64 = 24 * 3_600_000;
 
-/// What decides when our cards are signed anew, and who is told of them.
+/// State that decides when our cards are re-signed and who is sent them.
 #[derive(Default)]
 pub(super) struct Signing {
-    /// The largest sequences of ours that others have seen and we may not have.
+    /// Lower bounds for our next sequences, from cards that others have seen and we may lack.
     floors: [u64; 2],
-    /// The end of the newest key that contacts could know of us so far.
+    /// Expiry of the newest key that our contacts could have learned so far.
     known_until: Option<UnixMillis>,
-    /// Since when the last card for contacts goes on in place of one without a relay.
+    /// Since when the current contact card has been kept in place of one that would list no relay.
     held_since: Option<MonoMillis>,
 }
 
@@ -40,14 +40,14 @@ impl Signing {
         Self { known_until, ..Self::default() }
     }
 
-    /// Others have seen a card of ours with this sequence: the next ones have larger ones.
+    /// Records that others have seen a card of ours with `seq`, so later cards get larger ones.
     pub(super) const fn is_seen(&mut self, kind: CardKind, seq: u64) {
         self.floors[place(kind)] = seq.saturating_add(1);
     }
 }
 
 impl Mesh {
-    /// Works with other secrets. Links rest on the identity alone, so they stay.
+    /// Switches to new secrets. Links depend only on the identity and stay up.
     pub(crate) fn keyring_changed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -57,8 +57,8 @@ impl Mesh {
             |keys: &Keyring| (keys.intro_mailbox.public(), keys.contact_mailbox.public());
         let before = mailboxes(&self.keyring);
         self.keyring = keyring;
-        // Before the card that names them: what is sealed by that card may come
-        // at once.
+        // Prove the mailboxes before sending the card that lists them, since envelopes for them may
+        // arrive immediately.
         if mailboxes(&self.keyring) != before {
             for id in self.links.ids() {
                 self.prove_mailboxes(step, id);
@@ -67,7 +67,7 @@ impl Mesh {
         self.refresh_own_cards(step);
     }
 
-    /// Signs each card anew that would say something else now.
+    /// Re-signs each card whose contents would now differ.
     pub(crate) fn refresh_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let outdated = |kind: &CardKind| {
             self.people.own_card(*kind).is_none_or(|card| {
@@ -81,8 +81,9 @@ impl Mesh {
         self.sign_own_cards(step, &kinds);
     }
 
-    /// Whether the last card for contacts goes on for now. A new one would name no relay, so
-    /// that people would leave things nowhere, and a relay is about to have the new mailbox.
+    /// Returns true if the current contact card should be kept for now. A new one would list no
+    /// relay, leaving contacts nowhere to deposit, and a relay is about to register the new
+    /// mailbox.
     // req: RLC-31
     fn waits_for_relay(&mut self, now: MonoMillis) -> bool {
         let last = self.own_contact_card().and_then(Card::contact);
@@ -100,19 +101,19 @@ impl Mesh {
         until.is_some()
     }
 
-    /// A relay may have been waited for long enough.
+    /// Re-signs the cards if the wait for a relay has timed out.
     pub(crate) fn wake_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         if self.relations.signing.held_since.is_some() {
             self.refresh_own_cards(step);
         }
     }
 
-    /// Signs both cards with larger sequences.
+    /// Re-signs both cards with larger sequences.
     pub(super) fn renew_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         self.sign_own_cards(step, &KINDS);
     }
 
-    /// Signs these cards anew; the other stays as it is, if there is one.
+    /// Re-signs the cards of these kinds. An existing card of the other kind is kept.
     fn sign_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>, kinds: &[CardKind]) {
         if kinds.is_empty() {
             return;
@@ -141,17 +142,17 @@ impl Mesh {
             self.send_own_card(step, id, 0);
         }
         self.relays.look_again();
-        // By the old card they would leave things where we do not look, or nowhere.
+        // With the old card, contacts would deposit where we do not pull, or nowhere.
         if before.is_some_and(|[_, contact]| way(&contact) != is_now) {
             self.relations.send_card_to_all(step);
         }
-        // Without a relay no drop has it for those who look.
+        // Without a relay there is no drop to wait for.
         if self.relays_for_card().is_empty() {
             self.card_is_out(step);
         }
     }
 
-    /// The sequence of the next card of a kind.
+    /// Returns the sequence for the next card of this kind.
     // req: IDN-44
     fn next_seq(&mut self, kind: CardKind, now: Now) -> u64 {
         let last = self.people.own_card(kind).map(Card::seq);
@@ -171,8 +172,8 @@ impl Mesh {
         card::next_seq(last, UnixMillis(now.wall.0.saturating_add(later)))
     }
 
-    /// Whether our clock may be so far ahead that a card of now would make readers put later
-    /// ones aside (IDN-46): it has jumped, and nobody confirms it.
+    /// Returns true if our clock has jumped ahead and others do not confirm it. A card dated now
+    /// could then make readers ignore later ones (IDN-46).
     fn doubts_clock(&self, last: u64, now: Now) -> bool {
         if now.wall <= UnixMillis(last).saturating_add(CARD_AHEAD_MAX) {
             return false;
@@ -186,8 +187,8 @@ impl Mesh {
         }
     }
 
-    /// Contacts can come by our newest card from now on. Those who held none with a valid
-    /// key could not write to us, and look for it seldom: they are told.
+    /// Records that our newest card is available to contacts. If the previous key had expired, they
+    /// could not write to us and rarely poll the drop, so the card is sent to them.
     // req: REQ-34
     pub(crate) fn card_is_out<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let keys = self.own_contact_card().map(Card::sealing_keys).unwrap_or_default();
@@ -202,7 +203,7 @@ impl Mesh {
         }
     }
 
-    /// Whether a card of ours says what a new one would.
+    /// Returns true if a newly signed card would have the same contents as `card`.
     fn is_said_by(&self, card: &Card) -> bool {
         let keys = &self.keyring;
         let (name, ext) = card::spell(self.config.name.trim());
@@ -272,7 +273,7 @@ impl Mesh {
         Ok(Outcome::Done)
     }
 
-    /// Signs new cards when those in the drops are about to be forgotten.
+    /// Re-signs cards whose drops are about to expire.
     pub(crate) fn refresh_old_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         // req: RLC-07
         if !self.relays.has_own() || !self.clock.is_steady(step.now) {

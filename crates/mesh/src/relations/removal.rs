@@ -11,8 +11,7 @@ use crate::step::Step;
 use crate::write::Write;
 
 impl Mesh {
-    /// Makes a contact a stranger. What was said stays; what was not delivered is
-    /// given up.
+    /// Removes a contact. The history is kept and undelivered messages are cancelled.
     pub(crate) fn remove_contact<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -37,7 +36,7 @@ impl Mesh {
         }
         step.write(Write::DropContact(identity));
         step.ready.events.push(Event::ContactRemoved { identity });
-        // What they proved and were shown was for a contact.
+        // These links carry proofs and cards meant only for a contact.
         for id in self.links.with(&identity) {
             self.links.close(step, id, ByeReason::Policy);
         }

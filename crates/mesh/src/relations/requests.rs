@@ -1,4 +1,4 @@
-//! What the user decides about people who ask to be a contact (spec/contacts.md).
+//! The user's decisions on incoming contact requests (spec/contacts.md).
 
 use tortalk_keys::card::Card;
 use tortalk_keys::name;
@@ -14,7 +14,7 @@ use crate::step::Step;
 use crate::write::{IncomingMessage, Write};
 
 impl Mesh {
-    /// Adds somebody: who asks is accepted, who does not is asked.
+    /// Adds a user: accepts their pending request if there is one, and otherwise sends ours.
     pub(crate) fn add_or_accept<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -48,7 +48,7 @@ impl Mesh {
         }
     }
 
-    /// Makes somebody who asks a contact, and tells them.
+    /// Adds a requester as a contact and sends the acceptance.
     fn accept<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -60,7 +60,7 @@ impl Mesh {
         if let Err(error) = name::check(&name) {
             return Ok(Err(error.into()));
         }
-        // On a link they may have shown a newer one since.
+        // They may have presented a newer card on a link since.
         let shown = self.links.contact_card_shown_by(&identity);
         let asked = Card::parse(&request.card).ok();
         let card = match (shown, asked) {
@@ -75,8 +75,7 @@ impl Mesh {
         Ok(added)
     }
 
-    /// Tells somebody who is a contact now that what they asked for, if they did, is
-    /// granted.
+    /// Accepts the pending request, if any, of a user who has just become a contact.
     pub(super) fn answer_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -103,7 +102,7 @@ impl Mesh {
         }
     }
 
-    /// Nothing is kept of a request but that it was here. Whether there was one.
+    /// Deletes a request, keeping only its id. Returns true if there was one.
     pub(super) fn forget_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -118,8 +117,7 @@ impl Mesh {
         true
     }
 
-    /// Forgets requests that nobody has decided on for as long as their senders
-    /// would have gone on asking.
+    /// Deletes requests that have been pending for as long as their senders would retry.
     pub(crate) fn drop_old_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.wall;
         if !self.clock.is_steady(step.now) {
@@ -134,7 +132,7 @@ impl Mesh {
     }
 }
 
-/// A request becomes the first message of the conversation.
+/// Converts a request into the conversation's first message.
 fn as_message(request: ContactRequest) -> IncomingMessage {
     IncomingMessage {
         message_id: request.message_id,

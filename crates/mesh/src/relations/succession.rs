@@ -1,6 +1,6 @@
-//! What becomes of an identity whose key was lost or stolen (spec/contacts.md, section 7): a
-//! contact who has another one stays the contact, and who knew an earlier one of ours is asked
-//! to go on with this one.
+//! Succession and revocation of lost or stolen identities (spec/contacts.md, section 7). A contact
+//! with a new identity remains the same contact, and the contacts of our earlier identity are asked
+//! to accept the new one.
 
 use tortalk_keys::card::Card;
 use tortalk_keys::recovery::Heir;
@@ -19,8 +19,8 @@ use crate::step::Step;
 use crate::write::{Contact, Standing, Write};
 
 impl Mesh {
-    /// Looks at what a card says of identities that are nobody's any more, before the card is
-    /// judged like any other.
+    /// Applies the succession and revocation statements in a card. Called before the card's normal
+    /// processing.
     pub(crate) fn follow<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -30,7 +30,7 @@ impl Mesh {
         self.follow_end(step, card)
     }
 
-    /// Whoever a card is of may have been a contact under another identity.
+    /// Checks whether the card's owner is the successor of an existing contact.
     fn follow_heir<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -40,7 +40,7 @@ impl Mesh {
         if heir == self.me() || self.people.is_blocked(&heir) {
             return Ok(());
         }
-        // The latest first: who has followed them so far goes on from there.
+        // Newest first, to continue from the last succession that we followed.
         let statements = card.earlier();
         for (index, statement) in statements.iter().enumerate().rev() {
             let from = statement.identity;
@@ -59,7 +59,7 @@ impl Mesh {
                 }
                 return self.take_place(step, from, (heir, recovery), Some(card));
             };
-            // Somebody else has the paper, too. Who came first stays.
+            // Someone else also has the recovery code. The first claimant wins.
             let identity = if let Ended::Moved(heir) = ended { heir } else { from };
             // req: REQ-43
             if !core::mem::replace(&mut known.claimed_again, true) {
@@ -70,7 +70,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// The same for those who asked before this program knew of such cards.
+    /// Applies the statements in pending requests that were stored by a version without succession
+    /// support.
     pub(crate) fn follow_requests<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -82,7 +83,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Their own card may say that its identity is over.
+    /// Applies a card's statement that retires its own identity.
     fn follow_end<R: Read>(&mut self, step: &mut Step<'_, R>, card: &Card) -> Result<(), R::Error> {
         let identity = card.identity();
         let known = self.people.get_mut(&identity);
@@ -104,7 +105,7 @@ impl Mesh {
         }
     }
 
-    /// Somebody has another identity: it is the contact in the place of the one before.
+    /// Replaces the contact `from` with its successor.
     // req: REQ-40
     fn take_place<R: Read>(
         &mut self,
@@ -115,14 +116,14 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let talks = self.people.get(&heir).is_some_and(|known| known.card.is_some());
         if talks {
-            // Two conversations with one person: both are there and stay.
+            // Both identities already have a conversation, so keep both.
             for text in self.end_contact(step, from, Ended::Moved(heir))? {
                 let _queued = self.send_text(step, heir, text);
             }
             return Ok(());
         }
         let mut unsaid = self.take_back(step, &from)?;
-        // They may have been added by their new address, and asked.
+        // The user may already have added the new identity and sent it a request.
         unsaid.extend(self.take_back(step, &heir)?);
         let Some(old) = self.people.remove(&from) else { return Ok(()) };
         let added = self.people.remove(&heir);
@@ -151,7 +152,7 @@ impl Mesh {
                 self.take_contact_card(step, &heir, card.clone(), CardSource::Passed);
             }
             self.answer_request(step, &heir);
-            // What was signed for one identity is of no use to another.
+            // Messages signed for the old identity are invalid for the new one.
             // req: REQ-42
             for text in unsaid {
                 let _queued = self.send_text(step, heir, text);
@@ -159,15 +160,15 @@ impl Mesh {
         } else {
             self.forget_request(step, &heir);
         }
-        // Their texts have taken numbers.
+        // The resent texts have advanced the counter.
         self.contact_changed(step, &heir);
         step.ready.events.push(Event::ContactMoved { identity: heir, name, before: from });
         self.refuse_from_now_on(step, from, (old.contact.recovery.hash, Ended::Moved(heir)));
         Ok(())
     }
 
-    /// Somebody has given up their identity, and nobody takes its place in the conversation.
-    /// What was not delivered.
+    /// Retires a contact's identity without a successor in the same conversation. Returns the
+    /// undelivered texts.
     // req: REQ-44
     fn end_contact<R: Read>(
         &mut self,
@@ -190,7 +191,8 @@ impl Mesh {
         Ok(unsaid)
     }
 
-    /// An identity is nobody's any more: whoever comes with it is refused, and cannot even ask.
+    /// Stores a tombstone for a retired identity. Anyone who uses it is rejected and cannot even
+    /// send requests.
     // req: REQ-41
     pub(super) fn refuse_from_now_on<R: Read>(
         &mut self,
@@ -212,7 +214,7 @@ impl Mesh {
         }
     }
 
-    /// Gives up what was written to somebody and not delivered; what it said, in its order.
+    /// Cancels the undelivered messages to `identity` and returns their texts in order.
     fn take_back<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -235,9 +237,9 @@ impl Mesh {
         Ok(said)
     }
 
-    /// Our own identity has taken the place of the one that has signed the cards in the store:
-    /// to everybody we are a stranger, and ask them. With the first card of this identity that
-    /// is over, so it begins anew after a crash.
+    /// Starts up as the successor of the identity that signed the stored cards. We are now a
+    /// stranger to every contact and send each a request. The transition completes with this
+    /// identity's first card, so it restarts after a crash.
     // req: REQ-45
     pub(crate) fn begin_as_heir<R: Read>(
         &mut self,

@@ -1,8 +1,8 @@
-//! Giving every contact our newest card, sealed (spec/contacts.md, section 5): those who are
-//! not linked would go on by the old one.
+//! Broadcast of our newest card to all contacts in sealed messages (spec/contacts.md, section 5).
+//! Contacts that are not linked would otherwise keep using the old one.
 //!
-//! There may be thousands of them, and each card is signed and sealed by itself. So it goes
-//! to a few at a time, and who is still to get it is in the store.
+//! There may be thousands of contacts and each message is signed and sealed separately, so the
+//! broadcast runs in small steps and its cursor is persisted.
 
 use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_seal::{Body, BodyType};
@@ -14,19 +14,19 @@ use crate::read::Read;
 use crate::step::Step;
 use crate::write::{CardOwed, Write};
 
-/// Whoever has no more contacts than this tells all at once, others one after the other.
+/// With at most this many contacts the card is sent to all at once, otherwise one at a time.
 const FEW: usize = 8;
 
-/// How far our newest card has come among the contacts.
+/// Progress of the card broadcast.
 #[derive(Default)]
 pub(super) struct Telling {
-    /// Who is still to get it.
+    /// Cursor over the contacts still to be sent the card.
     owed: Option<CardOwed>,
-    /// What the store says of that.
+    /// The cursor as last persisted.
     stored: Option<CardOwed>,
-    /// Since when it is to go to all.
+    /// When the broadcast was requested.
     since: MonoMillis,
-    /// It was not looked at since it is.
+    /// True if the broadcast was requested and has not been processed since.
     is_new: bool,
 }
 
@@ -37,8 +37,7 @@ impl Telling {
 }
 
 impl Relations {
-    /// Has our newest card given to every contact, from now on, or as soon as our relays
-    /// have the mailbox that it names.
+    /// Starts broadcasting our newest card, now or once our relays have registered its mailbox.
     pub(crate) fn send_card_to_all<R: Read>(&mut self, step: &Step<'_, R>) {
         if self.telling.owed != Some(CardOwed::BEGIN) {
             self.telling.since = step.now.mono;
@@ -48,7 +47,7 @@ impl Relations {
 }
 
 impl Mesh {
-    /// When the next contact gets our card, if one is to.
+    /// Returns when the next contact is due to be sent our card, if any.
     pub(crate) fn telling_deadline(&self, now: MonoMillis) -> Option<MonoMillis> {
         self.relations.telling.owed?;
         self.own_contact_card()?;
@@ -59,8 +58,7 @@ impl Mesh {
         )
     }
 
-    /// Gives our card to the next contacts: at once when it has just become new, otherwise
-    /// when the machine is woken for it.
+    /// Sends our card to the next contacts: immediately for a new broadcast, otherwise on a tick.
     pub(crate) fn give_cards<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -79,7 +77,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Gives our card to so many of those who are still to get it.
+    /// Sends our card to up to `count` of the remaining contacts.
     pub(super) fn give_cards_to<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -102,7 +100,7 @@ impl Mesh {
         self.people.accepted_after(self.relations.telling.owed?.after)
     }
 
-    /// Gives our newest card to one contact.
+    /// Sends our newest card to one contact.
     pub(super) fn send_card_to<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -121,7 +119,7 @@ impl Mesh {
         contact: &IdentityKey,
         card: Vec<u8>,
     ) -> Result<(), R::Error> {
-        // An older one that has not come there is of no use any more.
+        // Cancel older cards that are still undelivered.
         for message_id in step.store.unfinished(Some(contact))? {
             if let Some(message) = step.outgoing(&message_id)?
                 && message.body_type == BodyType::CARD

@@ -1,4 +1,4 @@
-//! What relays answer about envelopes that were left there.
+//! Handling of relays' responses to deposits.
 
 use core::time::Duration;
 
@@ -15,11 +15,11 @@ use crate::relay::{DepositRefusal, RelayAction, RelayDown, StorageReceipt};
 use crate::step::Step;
 use crate::write::{HeldEnvelope, Purpose, Write};
 
-/// A refusal without a hint, or with one beyond reason, waits this long.
+/// Retry delay after a refusal that gives no hint.
 const RETRY_AFTER_S: u32 = 60;
 const RETRY_AFTER_S_MAX: u32 = 24 * 3600;
 
-/// Why an envelope was not taken, and what the relay says beside it.
+/// A relay's refusal of an envelope, with its retry hint and clock.
 #[derive(Clone, Copy)]
 pub(crate) struct Refusal {
     pub(crate) reason: DepositRefusal,
@@ -28,8 +28,8 @@ pub(crate) struct Refusal {
 }
 
 impl Relays {
-    /// A storage receipt came: the messages that it is about, each with the envelope in which it
-    /// lies there.
+    /// Processes a storage receipt. Returns the messages it covers, each with the id of the stored
+    /// envelope.
     pub(crate) fn take_storage_receipt<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -44,7 +44,7 @@ impl Relays {
         }
         let mut messages = Vec::new();
         for id in &word.ids {
-            // What was never left there is nobody's news.
+            // Ignore ids that we never deposited there.
             let now = step.now.mono;
             let left = self.up(&relay).and_then(|known| known.answered(id, now));
             let Some(left) = left else { continue };
@@ -57,8 +57,8 @@ impl Relays {
         messages
     }
 
-    /// A relay did not take an envelope. Where that is for its expiry it is returned, and
-    /// [`Self::leave_resealed`] says what becomes of it.
+    /// Processes a refusal. If the reason is the expiry, returns the deposit, which the caller must
+    /// pass to [`Self::leave_resealed`].
     pub(crate) fn take_refusal<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -86,14 +86,14 @@ impl Relays {
                 step.ready.events.push(Event::RelayClockDiffers { relay, offset_ms });
                 return Some(left);
             }
-            // Other bytes will not come of it.
+            // A retry would send the same bytes.
             DepositRefusal::Malformed => self.leaving.given_up(&left.of, &relay, now),
         }
         None
     }
 
-    /// Through Tor the driver counts the time: it knows when an envelope was sent. Only
-    /// the connection for that mailbox has ended.
+    /// Handles a deposit timeout over Tor, which the driver measures because it knows when the
+    /// envelope was sent. Only that mailbox's connection has closed.
     pub(crate) fn unanswered_by_relay<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -107,8 +107,8 @@ impl Relays {
         self.leaving.put_off(&left.of, &relay, from, now);
     }
 
-    /// Ends the connections with relays that leave something unanswered; it is left
-    /// there again later, and at the next relay at once.
+    /// Disconnects from relays with overdue deposits. Those are retried there later, and at the
+    /// next relay immediately.
     // req: RLC-28
     pub(super) fn let_silent_relays_go<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
@@ -134,8 +134,8 @@ impl Relays {
         }
     }
 
-    /// Leaves another envelope in place of one that was refused; without one that relay is given
-    /// up for it.
+    /// Deposits a resealed envelope in place of a rejected one. If there is none, gives up on this
+    /// relay for the envelope.
     pub(crate) fn leave_resealed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

@@ -1,4 +1,4 @@
-//! What the time is likely to be, by all who are connected.
+//! Estimation of the current time from the clocks of connected nodes.
 
 use std::collections::BTreeMap;
 
@@ -7,20 +7,20 @@ use tortalk_model::{IdentityKey, Now, RelayKey, UnixMillis};
 use crate::clocks::{PeerClock, offset_ms};
 use crate::mesh::Mesh;
 
-/// Whose clock.
+/// The owner of a clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClockOwner {
-    /// An accepted contact who is linked.
+    /// A linked, accepted contact.
     Contact(IdentityKey),
     /// A relay that is up.
     Relay(RelayKey),
 }
 
 impl Mesh {
-    /// The clocks of everybody who is connected and believed in this: each minus
-    /// ours, in milliseconds.
+    /// Returns the offset from our clock, in milliseconds, of every trusted clock: linked contacts
+    /// and relays that are up.
     pub fn clocks(&self, now: Now) -> Vec<(ClockOwner, i64)> {
-        // Of several links with one person the clock that was shown last counts.
+        // With several links to one user, use the most recently reported clock.
         let mut linked: BTreeMap<IdentityKey, PeerClock> = BTreeMap::new();
         for link in self.links.values() {
             let Some(clock) = link.clock else { continue };
@@ -37,9 +37,8 @@ impl Mesh {
         contacts.chain(relays).map(offset).collect()
     }
 
-    /// The middle of what our clock, linked contacts and relays that are up say,
-    /// as an offset to our wall clock: for those whose own clock is not known. Of
-    /// two in the middle it is the one nearer to ours.
+    /// Returns the median offset over our own clock, linked contacts and relays that are up. Used
+    /// for contacts whose clock is unknown. Of two middle values, the one closer to our clock wins.
     // req: RLC-22
     pub(crate) fn median_offset_ms(&self, now: Now) -> i64 {
         let others = self.clocks(now).into_iter().map(|(_, offset_ms)| offset_ms);
@@ -49,9 +48,9 @@ impl Mesh {
         if low.unsigned_abs() < high.unsigned_abs() { low } else { high }
     }
 
-    /// The moment in a contact's clock, as far as it is known (GSP-22): while we
-    /// are linked its hello goes on by a clock that nobody sets; later by ours.
-    /// Otherwise it is what all who are connected say.
+    /// Estimates the current time by a contact's clock (GSP-22). While linked, their hello is
+    /// extrapolated with the monotonic clock, and afterwards with our wall clock. Without a hello,
+    /// the median of connected nodes is used.
     pub(crate) fn their_now(&self, contact: &IdentityKey, now: Now) -> UnixMillis {
         // req: GSP-38
         if let Some(clock) = self.links.clock_shown_by(contact) {
@@ -62,7 +61,7 @@ impl Mesh {
         UnixMillis(now.wall.0.saturating_add_signed(offset))
     }
 
-    /// The contact's clock minus ours, in milliseconds.
+    /// Returns the contact's clock minus ours, in milliseconds.
     pub(crate) fn their_offset_ms(&self, contact: &IdentityKey, now: Now) -> i64 {
         offset_ms(self.their_now(contact, now), now.wall)
     }

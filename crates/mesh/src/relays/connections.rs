@@ -1,4 +1,4 @@
-//! With which relays the driver is to be connected.
+//! Selection of the relays to connect to.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -11,12 +11,12 @@ use crate::read::Read;
 use crate::relay::RelayAction;
 use crate::step::Step;
 
-/// An address that nobody answers at is tried for so long before another is.
+/// How long an unreachable address is tried before switching to another.
 const ELSEWHERE_AFTER: Duration = Duration::from_secs(10);
 
 impl Relays {
-    /// Connects with own relays, and with as many of others as may be at a time
-    /// of those that are wanted; lets go of what was not wanted for a while.
+    /// Connects to our own relays and to as many `wanted` ones as the limit allows. Disconnects
+    /// from idle ones.
     pub(super) fn connect_relays<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -55,7 +55,7 @@ impl Relays {
             let missing = waiting.len() - places;
             places += self.make_room(step, missing, &mut wake);
         }
-        // Who waited longest has its turn first.
+        // Serve the longest-waiting relay first.
         waiting.sort_by_key(|key| self.known.get(key).map(|relay| relay.had_place_at));
         for key in waiting.iter().take(places) {
             if let Some(relay) = self.known.get_mut(key) {
@@ -70,8 +70,8 @@ impl Relays {
         self.wake(wake);
     }
 
-    /// Takes places from relays that do nothing with them: nothing is wanted there
-    /// now, or they have not been up for a while. How many places that gave.
+    /// Frees connection slots held by relays that are idle or have been down for a while. Returns
+    /// the number freed.
     fn make_room<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -106,8 +106,8 @@ impl Relay {
         step.ready.relays.push(RelayAction::Connect { address, own });
     }
 
-    /// Goes to the next address that contacts name, now and then: one of them may
-    /// name a wrong one, to keep us from a relay of another's.
+    /// Periodically rotates to the next address that contacts list. One contact might list a wrong
+    /// address to cut us off from another's relay.
     pub(super) fn try_elsewhere<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
         let tried_for_long =
             self.asked.is_some_and(|asked| step.now.mono >= asked + ELSEWHERE_AFTER);

@@ -1,4 +1,4 @@
-//! Fetching our mailboxes: the streams, and what comes on them.
+//! Pulling our mailboxes from our relays.
 
 use core::time::Duration;
 
@@ -12,30 +12,31 @@ use crate::ready::Event;
 use crate::relay::{PullEnd, RelayAction};
 use crate::step::Step;
 
-/// A stream that lived less than this is opened again with a wait.
+/// A stream that lasted less than this is reopened with backoff.
 const STREAM_YOUNG: Duration = Duration::from_secs(60);
 const WAIT_MIN: Duration = Duration::from_secs(5);
 const WAIT_MAX: Duration = Duration::from_secs(600);
-/// Somebody else fetches this mailbox: two that take turns at once help nobody.
+/// Delay after another client took over the mailbox, so that the two do not keep displacing each
+/// other.
 const WAIT_SUPERSEDED: Duration = Duration::from_secs(60);
 const WAIT_NO_PLACE: Duration = Duration::from_secs(3600);
 
-/// One mailbox of ours at one relay of ours, while that is up.
+/// Pull state of one of our mailboxes at one of our relays, while that relay is up.
 #[derive(Default)]
 pub(super) struct Fetching {
     pub(super) stream: Stream,
-    /// The largest sequence that was dealt with, and what was acknowledged.
+    /// The highest sequence processed, and the highest acknowledged.
     dealt: u64,
     acknowledged: u64,
-    /// The sequence of the card that was put into the drop.
+    /// The sequence of the card uploaded to the drop.
     pub(super) shown: Option<u64>,
-    /// Streams that ended young, one after the other.
+    /// Number of consecutive short-lived streams.
     failures: u32,
 }
 
 #[derive(Default, Clone, Copy)]
 pub(super) enum Stream {
-    /// Not open before this moment.
+    /// The stream has not been requested yet.
     #[default]
     None,
     Waiting {
@@ -48,22 +49,22 @@ pub(super) enum Stream {
     },
 }
 
-/// What became of an envelope that was fetched.
+/// The outcome of processing a pulled envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fate {
-    /// Taken in, or of no use.
+    /// Accepted or discarded.
     Done,
-    /// Nothing here opens it yet.
+    /// We have no key for it yet.
     NoKey,
-    /// Strangers have used up what may be opened now.
+    /// The rate limit for strangers is exhausted.
     NoBudget,
-    /// Too many strangers wait for the user's word.
+    /// Too many contact requests are pending.
     NoPlace,
 }
 
 impl Relays {
-    /// A stream has ended; what was not acknowledged on it comes again. For how long it
-    /// lived, where it went to somebody else.
+    /// Handles the end of a stream; unacknowledged envelopes will be redelivered. If another client
+    /// took it over, returns how long it was open.
     pub(crate) fn fetching_ended<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -96,8 +97,7 @@ impl Relays {
         (why == PullEnd::Superseded).then_some(lived)
     }
 
-    /// Something came on a stream of ours, and counts as dealt with. The envelope, if it is one
-    /// that is to be taken in.
+    /// Marks a pulled item as processed and returns its envelope, if that should be handled.
     pub(crate) fn fetched(
         &mut self,
         relay: RelayKey,
@@ -109,9 +109,9 @@ impl Relays {
         if !matches!(fetching.stream, Stream::Open { .. }) {
             return None;
         }
-        // All that came before is dealt with in this transaction or an earlier one.
+        // All earlier items are processed in this transaction or a previous one.
         fetching.dealt = fetching.dealt.max(seq);
-        // What is no envelope, or for somebody else, is of no use at any time.
+        // Malformed or misaddressed envelopes never become usable.
         let envelope = Envelope::parse(bytes).ok()?;
         if envelope.header().mailbox != mailbox {
             return None;
@@ -119,7 +119,7 @@ impl Relays {
         Some(envelope)
     }
 
-    /// Says what is durable with this commit, once for each stream.
+    /// Sends one acknowledgement per stream for everything that this commit makes durable.
     // req: RLY-40, RLC-12
     pub(super) fn acknowledge_fetched<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for key in &self.own {
@@ -136,8 +136,8 @@ impl Relays {
 }
 
 impl Mesh {
-    /// Opens a stream for each of our mailboxes at each of our relays, and ends
-    /// those of mailboxes that are not ours any more.
+    /// Opens a stream for each of our mailboxes at each of our relays, and closes those of
+    /// mailboxes that we no longer use.
     pub(super) fn fetch_own_mailboxes<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let mailboxes = self.own_mailboxes(step.now);
         let now = step.now.mono;
@@ -168,7 +168,7 @@ impl Mesh {
         self.relays.wake(wake);
     }
 
-    /// Whether a relay of ours has no free mailbox for us.
+    /// Returns true if this relay of ours has no free mailbox for us.
     pub fn is_full(&self, relay: &RelayKey) -> bool {
         self.relays.known.get(relay).is_some_and(|known| known.full)
     }

@@ -1,4 +1,4 @@
-//! Leaving envelopes at the relays of those whom they are for.
+//! Depositing envelopes at their recipients' relays.
 
 mod queue;
 
@@ -25,23 +25,23 @@ use crate::write::{HeldEnvelope, Purpose};
 use queue::{Entry, Place, PlaceState};
 pub(super) use queue::{Leaving, Unread};
 
-/// Ids of held envelopes that are read at once.
+/// Page size for reading the ids of held envelopes.
 const PAGE: usize = 128;
-/// Contacts for whom the store is asked before one commit.
+/// Maximum contacts whose pending envelopes are queried before one commit.
 const ASKED_FOR: usize = 64;
-/// Further addresses of one relay that are remembered.
+/// Maximum alternative addresses remembered per relay.
 const ADDRESSES_MAX: usize = 3;
 
-/// How an envelope is left at several relays.
+/// Strategy for depositing at a recipient's relays.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Turns {
-    /// One after the other, until one has stored it.
+    /// One after another, until one has stored the envelope.
     InOrder,
     /// At all of them.
     Everywhere,
 }
 
-/// A time drawn evenly from the shortest wait to the longest.
+/// Samples a delay uniformly between the minimum and maximum receipt delay.
 fn receipt_wait(random: &mut dyn Entropy) -> Duration {
     let random = f64::from(u32::from_be_bytes(entropy::array(random))) / f64::from(u32::MAX);
     RECEIPT_WAIT_MIN + (RECEIPT_WAIT_MAX - RECEIPT_WAIT_MIN).mul_f64(random)
@@ -57,7 +57,7 @@ impl Relay {
         window.count < WINDOW_MAX && window.bytes + len <= WINDOW_BYTES_MAX
     }
 
-    /// Whether it takes nothing more before it has answered, whoever it is for.
+    /// Returns true if the relay's shared window is full.
     fn is_full(&self) -> bool {
         let all = self.windows.get(&None).filter(|_| !self.through_tor);
         all.is_some_and(|window| window.count >= WINDOW_MAX || window.bytes >= WINDOW_BYTES_MAX)
@@ -78,8 +78,8 @@ impl Relay {
         (window.count, window.bytes) = (window.count - 1, window.bytes - left.len);
     }
 
-    /// Takes off what is answered. A slow line is not a silent relay: what was sent
-    /// later waits from now.
+    /// Removes an answered deposit and restarts the timeouts of later ones, since a slow connection
+    /// does not mean that the relay is unresponsive.
     pub(super) fn answered(&mut self, id: &EnvelopeId, now: MonoMillis) -> Option<Left> {
         let left = self.unanswered.remove(id)?;
         self.take_off(&left);
@@ -90,20 +90,20 @@ impl Relay {
 }
 
 impl Relays {
-    /// Something sealed by a contact has come: they are there, and their relays have a mailbox
-    /// of theirs that these may have lacked.
+    /// Retries a contact's deposits after a sealed message from them arrived. They are active, so
+    /// their relays now have a mailbox that may have been missing.
     // req: RLC-16
     pub(crate) fn is_heard_of(&mut self, contact: &IdentityKey, now: MonoMillis) {
         self.leaving.begin_again_for(contact, now);
         self.changed = true;
     }
 
-    /// A contact is ready to take envelopes directly, or is not any more.
+    /// Re-evaluates a contact's deposits after they became ready or unready for direct delivery.
     pub(crate) fn came_or_went(&mut self, contact: &IdentityKey) {
         self.leaving.look_at_all_of(contact);
     }
 
-    /// Notes a relay that is used from now on; an own one stays as it is.
+    /// Registers a relay address for use. Our own relays are left unchanged.
     pub(super) fn learn_relay(&mut self, address: &RelayAddress) {
         let through_tor = self.known.values().any(|relay| relay.through_tor);
         let new = || Relay { through_tor, ..Relay::new(address.clone(), false) };
@@ -114,18 +114,19 @@ impl Relays {
         }
     }
 
-    /// The store may hold envelopes for this contact that are to be left.
+    /// Schedules a store scan for envelopes to deposit for this contact.
     pub(super) fn look_for_envelopes_for(&mut self, contact: IdentityKey) {
         self.unread.add(contact);
     }
 }
 
 impl Mesh {
-    /// Relays that had no room for a message when it was to be left there last, and when that
-    /// was.
+    /// Returns the relays that had no room for a message at the last attempt, with the time of that
+    /// attempt.
     ///
     /// # Errors
-    /// When the store cannot be read.
+    ///
+    /// If the store cannot be read.
     pub fn relays_without_room<R: Read>(
         &self,
         message_id: &MessageId,
@@ -137,15 +138,15 @@ impl Mesh {
         Ok(places.filter_map(|place| Some((place.relay, place.no_room_at?))).collect())
     }
 
-    /// Where envelopes for this contact are left: at the relays of their card, or
-    /// of their invite while there is no card.
+    /// Returns the relays at which to deposit for a contact: those in their card, or in their
+    /// invite if there is no card yet.
     // req: RLC-13
     pub(super) fn relays_of(&self, contact: &IdentityKey) -> Vec<RelayAddress> {
         let Some(known) = self.people.get(contact) else { return Vec::new() };
         if let Some(card) = &known.card {
             return card.contact().map_or_else(Vec::new, |part| part.relays.clone());
         }
-        // Both mailboxes of theirs are there.
+        // These relays host both of their mailboxes.
         let before = known.contact.recovery.ask_by.as_deref().map(Card::reread);
         if let Some(part) = before.as_ref().and_then(|card| card.as_ref().ok()?.contact()) {
             return part.relays.clone();
@@ -156,8 +157,8 @@ impl Mesh {
         }
     }
 
-    /// For whom a held envelope is; of what is carried only contacts' mailboxes are
-    /// known.
+    /// Returns a held envelope's recipient. For carried envelopes, only contacts' mailboxes can be
+    /// resolved.
     fn recipient_of(&self, held: &HeldEnvelope) -> Option<IdentityKey> {
         if held.purpose != Purpose::Carried {
             return Some(held.contact);
@@ -169,18 +170,18 @@ impl Mesh {
         self.people.all().find(theirs).map(|known| known.contact.identity)
     }
 
-    /// An envelope is held from now on, and may be left at relays.
+    /// Queues a newly held envelope for deposit.
     pub(crate) fn leave_at_relays(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         self.leave(now, held, Turns::InOrder);
     }
 
-    /// A timed try: whatever did not work has another chance.
+    /// Queues an envelope for deposit at all relays, for a timed retry.
     pub(crate) fn leave_at_all_relays(&mut self, held: &HeldEnvelope, now: MonoMillis) {
         self.leave(now, held, Turns::Everywhere);
         self.relays.read_drop_soon(held.contact);
     }
 
-    /// Looks at the relays of contacts who have changed.
+    /// Re-evaluates the relays of changed contacts.
     pub(super) fn follow_contacts<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
         for contact in core::mem::take(&mut self.relays.others) {
             self.leave_elsewhere(step, &contact)?;
@@ -191,7 +192,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Notes an envelope that may be left at relays.
+    /// Adds an envelope to the deposit queue, if it is eligible.
     fn leave(&mut self, now: MonoMillis, held: &HeldEnvelope, turns: Turns) {
         let id = held.envelope.id();
         let Some(contact) = self.recipient_of(held).filter(|who| self.people.is_accepted(who))
@@ -212,7 +213,7 @@ impl Mesh {
         let everywhere = turns == Turns::Everywhere;
         let mut places = Vec::with_capacity(relays.len());
         let mut from = now;
-        // Its origin has its turn first, and whoever carries it may meet them.
+        // Give the origin time to deposit it, and carriers time to meet the recipient.
         // req: RLC-23
         if held.purpose == Purpose::Carried {
             from = from + CARRIED_TO_RELAY_AFTER;
@@ -239,8 +240,7 @@ impl Mesh {
         self.relays.changed = true;
     }
 
-    /// A contact's relays may be others now: what waits for earlier ones is noted
-    /// anew.
+    /// Requeues a contact's deposits if their relays have changed.
     // req: RLC-13
     fn leave_elsewhere<R: Read>(
         &mut self,
@@ -262,7 +262,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Reads on in the store, as far as there is room.
+    /// Refills the deposit queue from the store as far as there is room.
     pub(super) fn find_what_to_leave<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -290,23 +290,24 @@ impl Mesh {
                     continue;
                 }
                 let Some(held) = step.envelope(id)? else { continue };
-                // A relay has stored it: it waits there for its next try.
+                // If a relay has already stored it, it waits there until its next retry.
                 if !step.store.is_left_at_relay(id)? {
                     self.leave(step.now.mono, &held, Turns::InOrder);
                 }
             }
             if !page.is_empty() {
-                // The rest comes at once, after what else there is to do.
+                // Continue right after other pending work.
                 self.relays.changed = true;
                 return Ok(());
             }
         }
-        // Those without a place are few: of so many contacts all have been asked for.
+        // Few contacts can be over their queue limit, so one pass has covered them all.
         self.relays.changed |= self.relays.unread.order.len() > without_place;
         Ok(())
     }
 
-    /// Leaves what is due at relays that are up; the others are wanted.
+    /// Sends the deposits that are due to relays that are up, and adds all relays with due deposits
+    /// to `wanted`.
     pub(super) fn leave_what_is_due<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -327,7 +328,7 @@ impl Mesh {
         Ok(())
     }
 
-    /// Finds out at which relays an entry is to be left now, and when to look again.
+    /// Determines the relays at which an entry is due now, and when to check it again.
     fn find_due_places(&mut self, number: u64, now: MonoMillis) {
         let Some(entry) = self.relays.leaving.entries.get(&number) else { return };
         let (id, contact, purpose) = (entry.id, entry.contact, entry.purpose);
@@ -348,7 +349,7 @@ impl Mesh {
         self.relays.leaving.look_later(number, look);
     }
 
-    /// Until when an envelope waits for its linked recipient and goes to no relay.
+    /// Returns the end of the direct-first period, during which the envelope goes to no relay.
     // req: RLC-14
     fn is_for_them_alone_until(
         &self,
@@ -363,7 +364,8 @@ impl Mesh {
         self.links.goes_direct_until(id, contact, now)
     }
 
-    /// The relay of one place of an entry, and from when on it is to be left there, if it is.
+    /// Returns the relay of an entry's target at `index`, and the earliest deposit time if it is
+    /// still pending.
     fn turn_of(
         &mut self,
         number: u64,
@@ -381,7 +383,8 @@ impl Mesh {
         if now < from || entry.purpose != Purpose::Receipt || !through_tor {
             return Some((relay, Some(from)));
         }
-        // Once for all that gather meanwhile. Not even a connection begins before.
+        // One delay covers all receipts queued in the meantime. Not even a connection is opened
+        // before it ends.
         // req: TOR-20
         let from = *entry.through_tor_from.get_or_insert_with(|| {
             let wait = || entry.since + receipt_wait(&mut *self.entropy);
@@ -390,8 +393,7 @@ impl Mesh {
         Some((relay, Some(from)))
     }
 
-    /// Leaves at a relay what is due there, in its order, as far as the relay is up and has
-    /// room for it.
+    /// Sends a relay its due deposits in order, while it is up and its window has room.
     fn leave_at<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -409,7 +411,7 @@ impl Mesh {
             if !known.has_room(contact, len) {
                 continue;
             }
-            // They may have come since this was found out.
+            // The recipient may have connected since the entry became due.
             if self.is_for_them_alone_until(&of, &contact, purpose, step.now.mono).is_some() {
                 self.find_due_places(number, step.now.mono);
                 continue;

@@ -1,4 +1,4 @@
-//! Relays that no longer have what they had.
+//! Detection of relays that have lost their data.
 
 use std::collections::VecDeque;
 
@@ -15,12 +15,12 @@ use crate::records::RelayLife;
 use crate::step::Step;
 use crate::write::Write;
 
-/// Relays of which that is remembered; the one that was up longest ago goes first.
+/// Maximum relays tracked. The least recently connected is evicted first.
 const REMEMBERED_MAX: usize = 256;
-/// A relay whose clock moved by more may have forgotten things as expired.
+/// A relay whose clock jumped by more than this may have expired envelopes early.
 const CLOCK_SET_MS: u64 = 3_600_000;
 
-/// Of all relays that were up, the latest last.
+/// The epochs of all relays seen, most recently connected last.
 #[derive(Default)]
 pub(super) struct Lives(VecDeque<RelayLife>);
 
@@ -29,7 +29,7 @@ impl Lives {
         Self(stored.into())
     }
 
-    /// Notes how a relay shows itself. What it was before, if it was another life.
+    /// Records a relay's epoch and clock offset, and compares them with the previous ones.
     fn note(&mut self, now: RelayLife) -> Noted {
         let known = self.0.iter().position(|life| life.relay == now.relay);
         let before = known.and_then(|index| self.0.remove(index));
@@ -77,8 +77,8 @@ impl Relays {
 }
 
 impl Mesh {
-    /// A relay is up. When its database is another one than last time, or it may have
-    /// forgotten things by a wrong clock, all that was left there is left there again.
+    /// Records the epoch of a relay that is up. If it has changed, or a clock jump may have expired
+    /// envelopes, everything deposited there is deposited again.
     pub(super) fn note_life<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -106,8 +106,8 @@ impl Mesh {
         Ok(())
     }
 
-    /// A relay that is up shows another database to all who connect. Whether contacts are to
-    /// hear now that our mailbox is there again.
+    /// Handles an epoch change of a relay that is up. Returns true if contacts should be notified
+    /// now that our mailbox is registered again.
     pub(crate) fn relay_begins_anew<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -118,14 +118,14 @@ impl Mesh {
         let Some(known) = self.relays.up(&relay) else { return Ok(false) };
         known.up = Some(PeerClock { said: now, at: step.now.mono });
         self.note_life(step, relay, epoch, now)?;
-        // The mailbox may have been registered there before anybody knew.
+        // The mailbox may have been re-registered before the change was noticed.
         let mailbox = self.keyring.contact_mailbox.public();
         let Some(known) = self.relays.up(&relay) else { return Ok(false) };
         let stream = known.fetching.get(&mailbox).map(|fetching| fetching.stream);
         Ok(matches!(stream, Some(Stream::Open { .. })) && core::mem::take(&mut known.begins_anew))
     }
 
-    /// Contacts whose envelopes are left at this relay.
+    /// Returns the contacts whose envelopes are deposited at this relay.
     fn who_uses(&self, relay: &RelayKey) -> Vec<IdentityKey> {
         let contacts = self.people.ids().filter(|contact| {
             self.relays_of(contact).iter().map(RelayAddress::key).any(|key| key == *relay)

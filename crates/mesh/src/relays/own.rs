@@ -1,4 +1,4 @@
-//! Our own relays: mailboxes are registered there and cards lie there.
+//! Mailbox registration and card upload at our own relays.
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::invite::Invite;
@@ -20,21 +20,23 @@ use crate::relay::{CardDrop, PullProof, RelayAction};
 use crate::step::Step;
 use crate::write::{RegisteredMailbox, Write};
 
-/// What is new about a mailbox that a relay of ours has registered.
+/// The outcome of registering a mailbox at one of our relays.
 #[derive(Default)]
 pub(crate) struct Registration {
-    /// It was not there before.
+    /// True if the mailbox was not registered there before.
     pub(crate) is_first: bool,
-    /// It is the one for contacts, which the relay had lost.
+    /// True if it is the contact mailbox and the relay had lost it.
     pub(crate) is_back: bool,
 }
 
 impl MeshConfig {
-    /// Our relays as an invite with this intro mailbox may name them: it is registered there. At
-    /// most two, the best first. It takes no machine, for there is none while the store fails.
+    /// Returns up to two of our relays at which `intro_mailbox` is registered, best first, for use
+    /// in an invite. Works without the state machine, which does not exist while the store is
+    /// failing.
     ///
     /// # Errors
-    /// When the store cannot be read.
+    ///
+    /// If the store cannot be read.
     // req: RLC-02
     pub fn relays_for_invite<R: Read>(
         &self,
@@ -48,7 +50,7 @@ impl MeshConfig {
 }
 
 impl Relays {
-    /// Those of ours at which a mailbox is registered, the best first.
+    /// Returns our relays at which `mailbox` is registered, best first.
     fn own_relays_with(&self, mailbox: MailboxKey) -> Vec<RelayAddress> {
         let named = |relays: &[RelayKey]| {
             let registered = relays.iter().filter(|relay| {
@@ -65,8 +67,8 @@ impl Relays {
         }
     }
 
-    /// A relay has a card of ours with this sequence in place of the one that was put. Whether
-    /// that is believed.
+    /// Returns true if we should act on a relay's report that it holds a newer card of ours than
+    /// the one we uploaded.
     pub(crate) fn has_newer_own_card(
         &mut self,
         relay: RelayKey,
@@ -77,7 +79,8 @@ impl Relays {
         let Some(known) = self.up(&relay) else { return false };
         let shown = known.fetching.get(&mailbox).and_then(|fetching| fetching.shown);
         let Some(shown) = shown else { return false };
-        // One that says so each time would have us sign and send cards without end.
+        // Rate limited, or a relay that always claims this would make us sign and send cards
+        // endlessly.
         // req: RLC-30
         if seq <= shown || now < known.old_again_from {
             return false;
@@ -88,20 +91,19 @@ impl Relays {
 }
 
 impl Mesh {
-    /// Our relays as our contact card names them: those of the settings at which
-    /// its mailbox is registered.
+    /// Returns the relays to list in our contact card: our own at which the contact mailbox is
+    /// registered.
     // req: RLC-02, RLC-03
     pub(crate) fn relays_for_card(&self) -> Vec<RelayAddress> {
         self.relays.own_relays_with(self.keyring.contact_mailbox.public())
     }
 
-    /// Relays that are ours because an invite named them and the user has set none.
+    /// Returns the relays adopted from an invite because the user configured none.
     pub fn adopted_relays(&self) -> &[RelayAddress] {
         &self.relays.adopted
     }
 
-    /// Who has no relay takes those of an invite, so that an answer has a place to
-    /// wait at.
+    /// Adopts an invite's relays if we have none, so that the answer has somewhere to be deposited.
     // req: REQ-29
     pub(crate) fn adopt_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
         let Invite::Full { relays, .. } = invite else { return };
@@ -123,15 +125,15 @@ impl Mesh {
         self.relays.look_again();
     }
 
-    /// Whether an answer of somebody who is not linked would find no relay of ours
-    /// yet, though there is to be one.
+    /// Returns true if we expect to have a relay but none has registered our mailbox yet, so a peer
+    /// without a link could not answer us.
     pub(crate) fn waits_for_registration(&self) -> bool {
         let has_own = self.config.awaits_relays || !self.relays.own.is_empty();
         has_own && self.relays_for_card().is_empty()
     }
 
-    /// Until when our relays have registered the mailbox for contacts, or are not waited for
-    /// any more; `None` when there is nothing to wait for. `since` is when that began.
+    /// Returns the deadline, counted from `since`, for our relays to register the contact mailbox,
+    /// or `None` if there is nothing to wait for.
     pub(crate) fn registered_by(&self, since: MonoMillis) -> Option<MonoMillis> {
         let mailbox = self.keyring.contact_mailbox.public();
         let missing = self.relays.own.iter().filter(|relay| {
@@ -142,19 +144,19 @@ impl Mesh {
         awaited.map(|relay| since + patience(relay)).max()
     }
 
-    /// Whether a relay that the user has taken out of the settings knows the mailbox and the
-    /// deposit key that our contacts use. The driver makes other ones then.
+    /// Returns true if a relay that the user removed from the settings knows our current contact
+    /// mailbox and deposit key. The driver then rotates them.
     // req: RLC-32
     pub fn is_known_to_former_relay(&self) -> bool {
         let mailbox = self.keyring.contact_mailbox.public();
-        // Of those whose keys are not known yet nobody can tell.
+        // This cannot be decided while some configured relays' keys are unknown.
         !self.config.awaits_relays
             && self.relays.registered.iter().any(|registered| {
                 registered.mailbox == mailbox && !self.relays.is_own(&registered.relay)
             })
     }
 
-    /// The mailboxes that are fetched: ours, and those that were and still count.
+    /// Returns the mailboxes to pull: the current ones and the retired ones still in use.
     pub(super) fn own_mailboxes(&self, now: Now) -> Vec<MailboxKey> {
         let keys = &self.keyring;
         let retired = keys.retired_mailboxes.iter().filter(|retired| now.wall < retired.until);
@@ -181,7 +183,7 @@ impl Mesh {
     ) {
         let client_nonce = entropy::array(&mut *self.entropy);
         let Some(known) = self.relays.up(&relay) else { return };
-        // Nothing is signed that was not asked for.
+        // Sign only challenges that we requested.
         let Some(fetching) = known.fetching.get_mut(&mailbox) else { return };
         if !matches!(fetching.stream, Stream::Asked) {
             return;
@@ -207,8 +209,8 @@ impl Mesh {
         step.ready.relays.push(RelayAction::Prove { relay, proof });
     }
 
-    /// A relay has one of our mailboxes registered: the card may name it, and a
-    /// card may lie there.
+    /// Records that a relay has registered one of our mailboxes. Our card can now list the relay
+    /// and be uploaded to it.
     pub(crate) fn mailbox_registered<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -238,8 +240,8 @@ impl Mesh {
         Registration { is_first, is_back }
     }
 
-    /// A mailbox that is not ours any more, and a relay that is not in the
-    /// settings, are in no card.
+    /// Drops the registrations of former mailboxes and of relays no longer in the settings, which
+    /// no card lists.
     fn forget_old_registrations(&mut self, now: Now) {
         let mailboxes = self.own_mailboxes(now);
         let own = &self.relays.own;
@@ -248,13 +250,13 @@ impl Mesh {
         });
     }
 
-    /// Puts the newest cards where older ones lie.
+    /// Uploads our newest cards to the drops that are out of date.
     pub(super) fn put_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let cards =
             (self.people.own_card(CardKind::Intro), self.people.own_card(CardKind::Contact));
         let (Some(intro), Some(contact)) = cards else { return };
         let keys = &self.keyring;
-        // A retired mailbox has no drop: its read key is known to who was removed.
+        // Retired mailboxes get no drop, because the removed contact knows their read key.
         // req: RLC-05
         let cards: [(&MailboxSecret, &Card, &[u8; 32]); 2] = [
             (&keys.intro_mailbox, intro, &keys.intro_read_key),
@@ -262,7 +264,7 @@ impl Mesh {
         ];
         for (secret, card, read_key) in cards {
             let mailbox = secret.public();
-            // The last one may go on while a relay registers another mailbox.
+            // The previous card may still be current while a relay registers the new mailbox.
             if !card.mailboxes().iter().any(|entry| entry.mailbox == mailbox) {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! Having relays forget what was delivered.
+//! Purging delivered envelopes from relays.
 
 use core::time::Duration;
 
@@ -11,13 +11,13 @@ use crate::relay::RelayAction;
 use crate::step::Step;
 use crate::write::Evidence;
 
-/// Purges are gathered for so long: each costs a relay a search, and it takes few
-/// from one address, which others and our own streams need as well.
+/// Batching interval for purges. Each call costs the relay a search, and its per-address rate limit
+/// is shared with other clients and our own streams.
 const PURGE_EVERY: Duration = Duration::from_secs(2);
 
 impl Relays {
-    /// A receipt came: relays that hold the message's envelope may forget it, as
-    /// far as they are up. Losing this costs them space until it expires.
+    /// Queues a purge of a confirmed message's envelope at each relay that holds it and is up. A
+    /// lost purge only wastes relay storage until expiry.
     pub(crate) fn note_purges<R: Read>(
         &mut self,
         step: &Step<'_, R>,
@@ -28,7 +28,7 @@ impl Relays {
         }
         let Some(message) = step.outgoing(message_id)? else { return Ok(()) };
         let Some(envelope_id) = message.envelope_id else { return Ok(()) };
-        // As it was before this step, which forgets it.
+        // Read the state from before this step, which deletes the envelope.
         let Some(held) = step.store.envelope(&envelope_id)? else { return Ok(()) };
         let mailbox = held.envelope.header().mailbox;
         let Some(purge_key) = held.purge_key else { return Ok(()) };

@@ -1,7 +1,7 @@
-//! Reading contacts' cards from the drops at their relays.
+//! Fetching contacts' cards from the drops at their relays.
 //!
-//! Each contact is looked at when its time has come, and not whenever a relay says
-//! something: there may be thousands of them.
+//! There may be thousands of contacts, so each is checked on its own schedule, not on every relay
+//! response.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -20,54 +20,54 @@ use crate::read::Read;
 use crate::relay::{CardDrop, RelayAction};
 use crate::step::Step;
 
-/// Drops are read again after an hour, a quarter more or less.
+/// Minimum refetch interval. With jitter, drops are refetched after an hour ± 15 minutes.
 const AGAIN_AFTER_MIN: Duration = Duration::from_secs(45 * 60);
 const AGAIN_SPREAD_S: u64 = 30 * 60;
-/// When no relay could be asked at all.
+/// Retry delay when no relay answered.
 const UNANSWERED_AGAIN_AFTER: Duration = Duration::from_secs(300);
-/// A relay that is not up by then, or says nothing, is passed over.
+/// A relay that does not connect or answer within this time is skipped.
 const RELAY_PATIENCE: Duration = Duration::from_secs(30);
-/// The same through Tor, where a connection alone may take two minutes.
+/// The same timeout over Tor, where connecting alone can take two minutes.
 const RELAY_PATIENCE_THROUGH_TOR: Duration = Duration::from_secs(180);
-/// Drops that are read at a time.
+/// Maximum concurrent fetches.
 const AT_A_TIME: usize = 16;
-/// Contacts that are looked at before one commit.
+/// Maximum contacts checked before one commit.
 const LOOKED_AT: usize = 64;
 
-/// Whose drops are read, and who is looked at when.
+/// Active and scheduled card fetches.
 #[derive(Default)]
 pub(super) struct Readings {
     of: BTreeMap<IdentityKey, Reading>,
-    /// Those whose drops are being read.
+    /// Contacts with a fetch in progress.
     active: BTreeSet<IdentityKey>,
-    /// All others, by when they are looked at.
+    /// All other contacts, ordered by their next check.
     agenda: BTreeSet<(MonoMillis, IdentityKey)>,
 }
 
-/// Reading one contact's drop.
+/// Fetch state of one contact's drop.
 #[derive(Default)]
 struct Reading {
-    /// When this contact is looked at, as the agenda has it.
+    /// The contact's time in the schedule.
     look: MonoMillis,
-    /// Not read before this moment.
+    /// Earliest time for the next fetch.
     next: MonoMillis,
-    /// Somebody has a reason to look, whatever the card at hand says.
+    /// True to fetch immediately, regardless of the stored card.
     soon: bool,
-    /// The same, when the hour has come.
+    /// True to fetch at the next regular time, regardless of the stored card.
     in_time: bool,
-    /// Rounds so far: each begins with another relay.
+    /// Rounds so far. Each starts with a different relay.
     rounds: usize,
-    /// A relay has said something in this round.
+    /// True if a relay has answered in this round.
     heard: bool,
-    /// Relays that have not been asked in this round; the first has its turn.
+    /// Relays remaining in this round. The first is the current one.
     queue: VecDeque<RelayAddress>,
     since: MonoMillis,
-    /// The first was asked.
+    /// True if the request to the current relay was sent.
     asked: bool,
 }
 
 impl Readings {
-    /// Has a contact looked at as soon as that may be.
+    /// Schedules an immediate check of a contact.
     pub(super) fn look_at(&mut self, contact: IdentityKey) {
         if !self.active.contains(&contact) {
             self.look_later(contact, MonoMillis(0));
@@ -89,7 +89,7 @@ impl Readings {
         }
     }
 
-    /// Takes out the next one whose time has come.
+    /// Pops the next contact that is due.
     fn pop_due(&mut self, now: MonoMillis) -> Option<IdentityKey> {
         let &(_, contact) = self.agenda.first().filter(|(at, _)| *at <= now)?;
         self.agenda.pop_first();
@@ -112,7 +112,7 @@ impl Reading {
     }
 }
 
-/// Where somebody's card lies.
+/// The location and read key of a contact's card drop.
 struct Source {
     mailbox: MailboxKey,
     read_key: [u8; 32],
@@ -121,7 +121,7 @@ struct Source {
 }
 
 impl Relays {
-    /// The next look at this contact's drop does not wait for its hour.
+    /// Fetches this contact's drop without waiting for the regular interval.
     pub(crate) fn read_drop_soon(&mut self, contact: IdentityKey) {
         let reading = self.reading.of.entry(contact).or_default();
         if !reading.soon && reading.queue.is_empty() {
@@ -131,8 +131,8 @@ impl Relays {
         }
     }
 
-    /// A contact's newest key has ended, and another one was used: the next look is for a newer
-    /// card.
+    /// Requests a fetch at the next regular time, because the contact's newest key has expired and
+    /// another was used.
     // req: RLC-33
     pub(crate) fn look_for_newer_key(&mut self, contact: IdentityKey) {
         let reading = self.reading.of.entry(contact).or_default();
@@ -144,7 +144,7 @@ impl Relays {
 }
 
 impl Mesh {
-    /// Keys may have ended that had not: a clock says something else.
+    /// Rechecks all contacts after a clock change, which may have expired their keys.
     pub(crate) fn look_for_newer_cards(&mut self) {
         for contact in self.people.ids() {
             self.relays.reading.look_at(contact);
@@ -152,8 +152,8 @@ impl Mesh {
         self.relays.changed = true;
     }
 
-    /// Where a contact's card lies: the contact card where we have one, otherwise
-    /// the card for strangers, as the invite says.
+    /// Returns where to fetch a contact's card: the contact card's drop if we have that card,
+    /// otherwise the intro card's drop from the invite.
     fn card_source(&self, contact: &IdentityKey) -> Option<Source> {
         let known = self.people.get(contact)?;
         if let Some(card) = &known.card {
@@ -174,7 +174,7 @@ impl Mesh {
         }
     }
 
-    /// Whether the card at hand is none, or names no key for the next week.
+    /// Returns true if we have no card, or all its keys expire within a week.
     fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
         let Some(known) = self.people.get(contact) else { return false };
         let Some(card) = known.any_card() else { return true };
@@ -183,7 +183,7 @@ impl Mesh {
         ends.is_none_or(|ends| ends <= their_now.saturating_add(CARD_READ_BEFORE))
     }
 
-    /// Reads the drops that are to be read now; their relays are wanted.
+    /// Runs the card fetches that are due and adds their relays to `wanted`.
     // req: RLC-18
     pub(super) fn read_drops<R: Read>(
         &mut self,
@@ -196,7 +196,7 @@ impl Mesh {
         }
         for _ in 0..LOOKED_AT {
             if self.relays.reading.active.len() >= AT_A_TIME {
-                return; // Whoever is done makes room for the next.
+                return; // Resumed when a fetch finishes.
             }
             let Some(contact) = self.relays.reading.pop_due(now) else { break };
             if !self.people.is_accepted(&contact) {
@@ -213,13 +213,11 @@ impl Mesh {
         }
     }
 
-    /// Begins a round with a contact's relays, if it is time for one; otherwise when to look
-    /// again.
+    /// Starts a round over a contact's relays if one is due. Otherwise returns when to check again.
     fn begin_reading(&mut self, contact: &IdentityKey, now: Now) -> Option<MonoMillis> {
         let reading = self.relays.reading.of.entry(*contact).or_default();
         let (next, soon, in_time) = (reading.next, reading.soon, reading.in_time);
-        // Keys end by their owner's clock; looking now and then needs no timer that would
-        // have to follow it.
+        // Keys expire by their owner's clock. Polling avoids a timer that would have to track it.
         let now_and_then = now.mono + AGAIN_AFTER_MIN;
         if !soon && !in_time && !self.needs_newer_card(contact, now) {
             return Some(now_and_then);
@@ -266,7 +264,7 @@ impl Mesh {
         let Some(reading) = relays.reading.of.get_mut(contact) else { return };
         while let Some(address) = reading.queue.front() {
             let relay = address.key();
-            // It is forgotten while nothing is wanted there.
+            // The relay's state is dropped while it is unused.
             let known = relays.known.entry(relay);
             let known = known.or_insert_with(|| Relay::new(address.clone(), false));
             let (up, patience) = (known.up.is_some(), patience(known));
@@ -287,8 +285,8 @@ impl Mesh {
         relays.reading.look_later(*contact, next);
     }
 
-    /// A relay said what lies in a drop. The card, if it is that of a contact for whom it
-    /// was asked.
+    /// Handles a relay's answer to a card fetch. Returns the card if it is valid for the contact it
+    /// was requested for.
     pub(crate) fn card_found(
         &mut self,
         relay: RelayKey,
@@ -318,7 +316,7 @@ impl Mesh {
     }
 }
 
-/// How long a relay is waited for. Until the driver has said something it may be far.
+/// Returns the timeout for a relay. Until the driver has reported on it, it may be behind Tor.
 pub(super) const fn patience(relay: &Relay) -> Duration {
     let is_slow = match relay.up {
         Some(_) => relay.through_tor,
@@ -327,7 +325,7 @@ pub(super) const fn patience(relay: &Relay) -> Duration {
     if is_slow { RELAY_PATIENCE_THROUGH_TOR } else { RELAY_PATIENCE }
 }
 
-/// The card in a drop, if it is one of this contact's and says what it lies under.
+/// Returns the card in a drop if it is this contact's and matches the drop's mailbox and sequence.
 fn card_in(drop: &CardDrop, source: &Source, contact: &IdentityKey) -> Option<Card> {
     let signature = Signature::from_bytes(drop.signature);
     let signed = relay_proof::card_drop::verify(&source.mailbox, drop.seq, &drop.blob, &signature);

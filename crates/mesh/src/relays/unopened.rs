@@ -1,4 +1,4 @@
-//! Envelopes for us that cannot be opened yet: kept raw, and tried again.
+//! Envelopes for us that cannot be opened yet. They are stored as received and retried.
 
 use core::time::Duration;
 use std::collections::VecDeque;
@@ -15,26 +15,26 @@ use crate::read::Read;
 use crate::step::Step;
 use crate::write::Write;
 
-/// When openings for strangers are possible again.
+/// Delay before retrying envelopes deferred by the rate limit for strangers.
 const BUDGET_AFTER: Duration = Duration::from_secs(1);
 
-/// What is kept, oldest first.
+/// The unopened envelopes, oldest first.
 #[derive(Default)]
 pub(super) struct Unopened {
     kept: VecDeque<Kept>,
     bytes: usize,
-    /// Those that wait for nothing but the budget for strangers.
+    /// Envelopes waiting only for the rate limit for strangers.
     for_budget: VecDeque<EnvelopeId>,
-    /// Requests for which there was no place.
+    /// Contact requests waiting for a free request slot.
     for_place: VecDeque<EnvelopeId>,
 }
 
 struct Kept {
     id: EnvelopeId,
-    /// 0 until it was read.
+    /// The size in bytes; 0 until the envelope has been read.
     len: usize,
     mailbox: Option<MailboxKey>,
-    /// From where it came, if that was in this run.
+    /// The relay it came from, if it arrived in this run.
     relay: Option<RelayKey>,
 }
 
@@ -55,7 +55,7 @@ impl Unopened {
         self.bytes += len;
     }
 
-    /// Notes for what it waits.
+    /// Queues an envelope according to what it is waiting for.
     fn wait_for(&mut self, id: EnvelopeId, fate: Fate) {
         let queue = match fate {
             Fate::NoBudget => &mut self.for_budget,
@@ -76,8 +76,8 @@ impl Unopened {
         }
     }
 
-    /// The one that goes when there is no room: the oldest, those of strangers before those of
-    /// contacts, and of strangers what does not open before requests that wait for a place.
+    /// Returns the envelope to evict if a limit is exceeded. Evicts the oldest, preferring
+    /// strangers' envelopes to contacts', and among those, undecryptable ones to waiting requests.
     fn surplus(&self, intro: &MailboxKey) -> Option<EnvelopeId> {
         if self.kept.len() <= UNOPENED_MAX && self.bytes <= UNOPENED_BYTES_MAX {
             return None;
@@ -90,8 +90,7 @@ impl Unopened {
 }
 
 impl Relays {
-    /// A request has been decided on: another that came through a relay may have
-    /// its place.
+    /// Requeues the requests from relays that were waiting for the slot that a decision has freed.
     // req: RLC-10
     pub(crate) fn place_was_freed(&mut self) {
         let Unopened { for_budget, for_place, .. } = &mut self.unopened;
@@ -105,32 +104,31 @@ impl Relays {
         }
     }
 
-    /// All that is kept, the oldest first.
+    /// Returns the ids of all unopened envelopes, oldest first.
     pub(crate) fn all_kept(&self) -> Vec<EnvelopeId> {
         self.unopened.kept.iter().map(|kept| kept.id).collect()
     }
 
-    /// How many wait for nothing but the budget for strangers.
+    /// Returns the number of envelopes waiting only for the rate limit for strangers.
     pub(crate) fn waiting_for_budget(&self) -> usize {
         self.unopened.for_budget.len()
     }
 
-    /// Takes the first of them out of the queue.
+    /// Pops the first envelope that is waiting for the rate limit.
     pub(crate) fn next_for_budget(&mut self) -> Option<EnvelopeId> {
         self.unopened.for_budget.pop_front()
     }
 
-    /// An envelope that is kept was read from the store: the relay that it counts under.
+    /// Records an unopened envelope read from the store and returns the relay to attribute it to.
     pub(crate) fn kept_from(&mut self, envelope: &Envelope) -> RelayKey {
         self.unopened.note(envelope, None);
-        // After a start nobody knows from where it came; one relay is as good as
-        // another to count it under.
+        // Its origin is unknown after a restart, so attribute it to any relay.
         let kept = self.unopened.kept.iter().find(|kept| kept.id == envelope.id());
         let relay = kept.and_then(|kept| kept.relay).or_else(|| self.own.first().copied());
         relay.unwrap_or(RelayKey::from_bytes([0; 32]))
     }
 
-    /// It was tried again, and this came of it.
+    /// Records the outcome of a retry.
     pub(crate) fn kept_was_tried<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -146,7 +144,7 @@ impl Relays {
 }
 
 impl Mesh {
-    /// Keeps what could not be opened, within bounds.
+    /// Stores an envelope that could not be opened, evicting others if a limit is exceeded.
     // req: RLC-10
     pub(crate) fn keep_unopened<R: Read>(
         &mut self,

@@ -1,4 +1,4 @@
-//! Asking from far away without a relay: that of the invite is taken.
+//! Contact requests from a remote user without a relay, who adopts the invite's.
 
 use core::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::relay_net::Net;
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// Alice, who has no relay, adds Bob by his invite as text.
+/// Alice, who has no relay, adds Bob by his invite with `text`.
 fn add_bob(net: &mut Net, text: &str) {
     let bob = &net.world.people[1];
     let invite = Invite::Full {

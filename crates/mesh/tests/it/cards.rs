@@ -1,4 +1,4 @@
-//! Cards on links: who sees which, which one counts.
+//! Cards on links: who is sent which card, and which card wins.
 
 use core::time::Duration;
 
@@ -259,7 +259,7 @@ fn a_clock_that_has_jumped_ahead_dates_no_card_before_it_is_believed() {
     stage.wait(HOUR);
     let now = stage.now.wall.0 + year.unsigned_abs();
     assert_eq!(renamed(&mut stage, "two"), now, "it has gone on for an hour");
-    // Whoever is linked says another day.
+    // A linked contact reports a different day.
     stage.person.clock_offset_ms = 3 * year;
     stage.wait(HOUR);
     let puppet = Puppet::new(1);

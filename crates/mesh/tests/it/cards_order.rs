@@ -1,5 +1,4 @@
-//! Cards of one person in any order, any number of times and by any way: in the
-//! end the newest one counts.
+//! The newest card wins, regardless of the order, duplicates and channel of arrival.
 
 use core::time::Duration;
 
@@ -13,19 +12,19 @@ use crate::puppet::{Puppet, Stage, as_frame};
 
 const HOUR_MS: u64 = 3_600_000;
 
-/// How a card comes.
+/// The channel by which a card arrives.
 #[derive(Debug, Clone, Copy)]
 enum Way {
-    /// Its owner shows it on the link.
+    /// From its owner on the link.
     Shown,
-    /// In a message of its owner.
+    /// In a message from its owner.
     Passed,
     /// As a file.
     File,
 }
 
-/// A card by the hour of its sequence; older ones than the first at hand and
-/// newer ones, but none from so far ahead that it waits for its time (IDN-46).
+/// A card identified by the hour of its sequence. It may be older or newer than the initial card,
+/// but not far enough ahead to be deferred (IDN-46).
 #[derive(Debug, Clone, Copy)]
 struct Came {
     hour: u64,
@@ -42,7 +41,7 @@ fn came() -> impl Strategy<Value = Came> {
     })
 }
 
-/// Cards, and the same ones shuffled with some of them twice.
+/// Generates a list of cards and a shuffled copy with some duplicates.
 fn orders() -> impl Strategy<Value = (Vec<Came>, Vec<Came>)> {
     prop::collection::vec(came(), 1..8).prop_flat_map(|cards| {
         let twice = prop::collection::vec(prop::sample::select(cards.clone()), 0..4);
@@ -58,7 +57,7 @@ const fn seq(hour: u64) -> u64 {
     START_MS - 20 * HOUR_MS + hour * HOUR_MS
 }
 
-/// What is held of the puppet after all of these came, and again after a restart.
+/// Returns the puppet's stored card after all of `cards` arrived, and again after a restart.
 fn held(cards: &[Came]) -> [Vec<u8>; 2] {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Stage::with_contact(&puppet);
@@ -73,12 +72,12 @@ fn held(cards: &[Came]) -> [Vec<u8>; 2] {
             }
             Way::File => {
                 let import = Command::ImportCard { card: card.into_bytes(), name: String::new() };
-                // An older one and one for strangers are refused with a reason.
+                // Older cards and intro cards are rejected with an error.
                 drop(stage.person.command(import, stage.now).0);
             }
             Way::Shown | Way::Passed => drop(stage.frame(link, as_frame(&card))),
         }
-        // Within the two cards a second that a link may bring.
+        // Stay within the limit of two cards per second and link.
         stage.wait(Duration::from_secs(1));
     }
     let of = |stage: &Stage| {

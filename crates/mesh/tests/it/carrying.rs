@@ -1,4 +1,4 @@
-//! spec/carrying.md: what is given to others to be carried.
+//! spec/carrying.md: spreading envelopes to carriers.
 
 use core::time::Duration;
 
@@ -22,8 +22,7 @@ use crate::world::World;
 const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// Alice, carol and bob: alice and bob know each other by their cards, carol is a
-/// contact of both.
+/// Returns a world in which Alice and Bob have each other's cards and Carol is a contact of both.
 fn three() -> World {
     let mut world = World::new(&["alice", "carol", "bob"]);
     world.befriend(0, 1);
@@ -33,7 +32,7 @@ fn three() -> World {
     world
 }
 
-/// Links two people for a while.
+/// Links two users for a while.
 pub(crate) fn meet(world: &mut World, a: usize, b: usize) {
     world.connect(a, b);
     world.run();
@@ -46,7 +45,7 @@ pub(crate) fn carried(world: &World, person: usize) -> u64 {
     carried.iter().map(|carried| carried.envelopes).sum()
 }
 
-/// The ids in the offers on a link.
+/// Returns the ids offered on a link.
 pub(crate) fn offered(actions: &[LinkAction], link: LinkId) -> Vec<EnvelopeId> {
     let on_link = actions.iter().filter_map(|action| match action {
         LinkAction::Send(id, Frame::Have(ids)) if *id == link => Some(ids.as_slice().to_vec()),
@@ -63,7 +62,7 @@ pub(crate) fn wanted(actions: &[LinkAction], link: LinkId) -> Vec<EnvelopeId> {
     on_link.flatten().collect()
 }
 
-/// The envelopes handed over on a link.
+/// Returns the envelopes handed over on a link.
 pub(crate) fn handed_on(actions: &[LinkAction], link: LinkId) -> Vec<(Msg, EnvelopeId)> {
     let on_link = actions.iter().filter(|a| matches!(a, LinkAction::Send(id, _) if *id == link));
     handed(&on_link.cloned().collect::<Vec<_>>())
@@ -77,7 +76,7 @@ pub(crate) fn want(ids: &[EnvelopeId]) -> Frame {
     Frame::Want(EnvelopeIds::new(ids.to_vec()).expect("1 to 256"))
 }
 
-/// An envelope of somebody for somebody whom the person under test may not know.
+/// Returns an envelope between two users whom the node under test need not know.
 pub(crate) fn foreign(n: u16, expires_at: u64) -> (Envelope, PurgeKey) {
     let key = PurgeKey::from_bytes(tortalk_model::hash::labelled(b"key", &[&n.to_be_bytes()]));
     let header = EnvelopeHeader {
@@ -101,7 +100,7 @@ pub(crate) fn held_ttl(stage: &Stage, id: &EnvelopeId) -> Option<u8> {
     stage.person.store.envelope(id).expect("readable").map(|held| held.ttl)
 }
 
-/// The person knows bob, who is not here; carriers are linked contacts.
+/// Sets up Bob as an offline contact and the carriers as linked contacts.
 fn with_carriers(bob: &Puppet, carriers: &[Puppet]) -> (Stage, Vec<LinkId>) {
     let (mut stage, link) = Stage::with_contact(bob);
     stage.feed(Input::LinkDown { link });
@@ -114,7 +113,7 @@ fn with_carriers(bob: &Puppet, carriers: &[Puppet]) -> (Stage, Vec<LinkId>) {
     (stage, links)
 }
 
-/// On which link an envelope was handed over.
+/// Returns the link on which an envelope was handed over.
 fn taker(actions: &[LinkAction]) -> Option<LinkId> {
     actions.iter().find_map(|action| match action {
         LinkAction::Send(link, Frame::Msg(_)) => Some(*link),
@@ -227,7 +226,7 @@ fn copies_are_made_one_after_another_until_the_ttl_is_used_up() {
         assert_eq!(msg.stamp.len(), 16);
         assert_eq!(held_ttl(&stage, &id), Some(ttl), "not before it is stored");
         ttl -= 1;
-        // Only the one who has it can answer.
+        // Only the peer that was handed the envelope can acknowledge it.
         for link in links.iter().filter(|link| **link != holder) {
             assert!(stage.frame(*link, ack(id, AckResult::Stored)).is_empty());
         }
@@ -260,7 +259,7 @@ fn what_was_not_offered_is_not_given() {
     let carriers = [Puppet::new(2), Puppet::new(3)];
     let (mut stage, links) = with_carriers(&bob, &carriers[..1]);
     let id = offered(&stage.send_text(&bob, "offered"), links[0])[0];
-    // A contact to whom it was not offered: they have not asked for anything yet.
+    // A contact that was not offered it, because they have not pulled yet.
     stage.add(&carriers[1]);
     let (other, _) = stage.link(&carriers[1], Role::Responder);
     assert!(handed(&stage.frame(other, want(&[id]))).is_empty());
@@ -363,7 +362,7 @@ fn a_recipient_who_is_here_comes_first() {
     stage.frame(to_bob, ack(second, AckResult::Stored));
     assert!(offered(&stage.wait(Duration::from_millis(1999)), links[0]).is_empty());
     assert_eq!(offered(&stage.wait(Duration::from_millis(1)), links[0]), [second]);
-    // When the recipient leaves, nothing is waited for.
+    // Once the recipient disconnects, there is no more waiting.
     let third = handed(&stage.send_text(&bob, "gone"))[0].1;
     let gone = stage.feed(Input::LinkDown { link: to_bob });
     let mut ids = offered(&gone, links[0]);
@@ -401,8 +400,7 @@ fn two_people_who_are_linked_trouble_nobody_else() {
     assert_eq!(world.people[2].received().len(), 50);
     assert_eq!(carried(&world, 1), 0);
     let per_message = (world.bytes - before) / 50;
-    // An envelope of the smallest bucket and one for the receipt, half as much again
-    // for everything else.
+    // One smallest-bucket envelope for the message, one for the receipt, and 50 % for overhead.
     let envelope = 1120 + 512 + 16 + 89;
     assert!(per_message < 3 * envelope, "{per_message} bytes a message");
 }
@@ -435,7 +433,7 @@ fn a_timed_try_goes_round_again_to_contacts_who_do_not_have_it() {
     assert!(fresh.iter().all(|link| !takers.contains(link)), "{fresh:?} {takers:?}");
 }
 
-/// An origin with twenty contacts who know each other too.
+/// An origin with twenty contacts who also know each other.
 #[test]
 fn at_most_eight_hold_a_message_before_the_first_timed_try() {
     const CONTACTS: usize = 20;
@@ -495,7 +493,7 @@ fn a_carrier_with_another_clock_makes_the_origin_seal_once_for_it() {
         .iter()
         .any(|event| matches!(event, Event::ClockDiffers { offset_ms, .. } if *offset_ms > 0));
     assert!(shown, "the user is told");
-    // Another carrier has the opposite opinion: not within the hour.
+    // Another carrier's clock is off the other way: no reseal within the hour.
     let id = again[0];
     assert_eq!(handed(&stage.frame(links[1], want(&[id]))).len(), 1);
     stage.frame(links[1], expired(id, UnixMillis(START_MS)));
@@ -516,8 +514,8 @@ fn a_full_carrier_is_asked_again_when_it_says() {
     assert_eq!(handed(&stage.wait(SECOND)).len(), 1);
 }
 
-/// A contact who says STORED and drops it, one who offers what they do not have and
-/// one who asks for what was not offered: the honest one gets it through.
+/// One contact answers STORED and drops the envelope, one offers what it does not have, and one
+/// requests what was not offered. The honest carrier still delivers.
 #[test]
 fn liars_cannot_keep_a_message_from_arriving() {
     let mut world = World::new(&["alice", "carol", "bob"]);
@@ -525,7 +523,7 @@ fn liars_cannot_keep_a_message_from_arriving() {
     world.befriend(1, 2);
     world.introduce(0, 2);
     let id = world.send(0, 2, "past the liars");
-    // The whole store of a first carrier is lost: it said STORED and has nothing.
+    // The first carrier answers STORED and then loses its whole store.
     meet(&mut world, 0, 1);
     let envelope = world.people[0].store.outgoing(&id).expect("readable").expect("ours");
     let envelope = envelope.envelope_id.expect("sealed");
@@ -533,7 +531,7 @@ fn liars_cannot_keep_a_message_from_arriving() {
     world.restart(1);
     meet(&mut world, 1, 2);
     assert!(world.people[2].received().is_empty());
-    // The origin goes on: with the recipient itself, whenever that comes.
+    // The origin keeps trying, and delivers directly when the recipient appears.
     meet(&mut world, 0, 2);
     assert_eq!(world.people[2].received(), ["past the liars"]);
     assert_eq!(world.state(0, &id), DeliveryState::Delivered);

@@ -1,4 +1,4 @@
-//! Messages of a chain that did not come, and how they come after all.
+//! Gaps in a chain and their repair by resend requests.
 
 use core::time::Duration;
 
@@ -44,7 +44,7 @@ fn bring_in(
     take(stage, link, puppet, &handed(&actions))
 }
 
-/// The puppet takes what it is handed, and says what it is.
+/// The puppet acknowledges the envelopes it was handed and returns their bodies.
 fn take(
     stage: &mut Stage,
     link: LinkId,
@@ -72,7 +72,7 @@ fn told(stage: &Stage) -> Vec<u64> {
     gaps.collect()
 }
 
-/// The place of a text that we send.
+/// Sends a text and returns its chain id and counter.
 fn place(stage: &mut Stage, to: &Puppet, text: &str) -> (ChainId, u64) {
     let sent = handed(&stage.send_text(to, text));
     let envelope = Envelope::parse(sent[0].0.envelope.to_vec()).expect("ours");
@@ -87,7 +87,7 @@ fn texts_are_numbered_in_a_chain_for_each_contact() {
     let (mut bob, carol) = (Puppet::new(1), Puppet::new(2));
     let (mut stage, link) = Stage::with_contact(&bob);
     let (chain, first) = place(&mut stage, &bob, "one");
-    // A receipt takes no number.
+    // A receipt does not consume a counter.
     assert_eq!(bring(&mut stage, link, &mut bob, 1).len(), 1);
     stage.add(&carol);
     stage.introduce(&carol);
@@ -110,7 +110,7 @@ fn a_gap_is_shown_after_a_minute_with_its_exact_size_until_it_closes() {
     assert_eq!(told(&stage), [] as [u64; 0]);
     stage.wait(Duration::from_millis(1));
     assert_eq!(told(&stage), [5]);
-    // It is known after a start too, and told to whoever listens then.
+    // The gap survives a restart and is reported again.
     stage.person.restart();
     stage.feed(tortalk_mesh::Input::Started);
     stage.wait(MINUTE);
@@ -120,7 +120,7 @@ fn a_gap_is_shown_after_a_minute_with_its_exact_size_until_it_closes() {
         bring(&mut stage, link, &mut puppet, counter);
     }
     assert_eq!(told(&stage), [5, 5, 4, 3, 2, 1, 0]);
-    // What comes in time is no gap.
+    // A message that arrives in time causes no gap.
     bring(&mut stage, link, &mut puppet, 11);
     bring(&mut stage, link, &mut puppet, 10);
     stage.wait(10 * MINUTE);
@@ -132,8 +132,7 @@ fn a_gap_is_shown_after_a_minute_with_its_exact_size_until_it_closes() {
 fn what_comes_late_of_an_earlier_chain_opens_no_gap() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Stage::with_contact(&puppet);
-    // Somebody starts anew between their messages, and those overtake each other;
-    // the number 0 is in no chain.
+    // The sender starts a new chain and its messages are reordered. Counter 0 is in no chain.
     for (chain, counter) in [(3, 1), (3, 2), (4, 1), (3, 4), (9, 0), (4, 2), (3, 3), (4, 3)] {
         bring_in(&mut stage, link, &mut puppet, chain, counter);
     }
@@ -143,7 +142,7 @@ fn what_comes_late_of_an_earlier_chain_opens_no_gap() {
     bring_in(&mut stage, link, &mut puppet, 3, 5);
     stage.wait(MINUTE);
     assert_eq!(told(&stage), [] as [u64; 0]);
-    // A gap of the newest one counts.
+    // A gap in the newest chain is reported.
     bring_in(&mut stage, link, &mut puppet, 4, 6);
     stage.wait(MINUTE);
     assert_eq!(told(&stage), [2]);
@@ -169,13 +168,13 @@ fn what_is_missing_for_long_is_asked_for_once_an_hour() {
     assert_eq!(asks(&sent), []);
     let sent = handed(&stage.wait(Duration::from_millis(1)));
     assert_eq!(asks(&take(&mut stage, link, &puppet, &sent)), [(2, 5)]);
-    // Without a receipt the question stands; it is tried, and not made again.
+    // Without a receipt the request stays open: it is retried, not recreated.
     for _ in 0..12 {
         for (from, to) in asks(&wait(&mut stage, link, &puppet, 10 * MINUTE)) {
             assert_eq!((from, to), (2, 5), "the same message again");
         }
     }
-    // With its receipt the next one follows.
+    // After its receipt, the next request follows.
     confirm_question(&mut stage, link, &mut puppet);
     let sent = wait(&mut stage, link, &puppet, 60 * MINUTE);
     assert_eq!(asks(&sent), [(2, 5)]);
@@ -244,7 +243,7 @@ fn who_asks_gets_what_was_written_to_them_delivered_or_not() {
     let mut sorted = texts.clone();
     sorted.sort();
     assert_eq!(sorted, ["3", "4", "5", "6"]);
-    // No sooner than ten minutes later again, and at most 256.
+    // At most one answer in ten minutes, with at most 256 messages.
     assert!(ask(&mut stage, link, &mut puppet, chain_id, (3, 6)).is_empty());
     stage.wait(10 * MINUTE);
     let other = ChainId::from_bytes([9; 8]);
@@ -252,7 +251,7 @@ fn who_asks_gets_what_was_written_to_them_delivered_or_not() {
     stage.wait(10 * MINUTE);
     let texts = ask(&mut stage, link, &mut puppet, chain_id, (1, u64::MAX));
     assert_eq!(texts.len(), 256);
-    // What was sent once more is done with when it is stored.
+    // A resent message is finished once it is stored.
     let identity = puppet.identity.public();
     let history = stage.person.store.history(Some(&identity), Rows::ALL, 500).expect("readable");
     let delivered = history.iter().filter(|e| e.state == Some(DeliveryState::Delivered)).count();
@@ -350,7 +349,7 @@ fn a_message_tried_in_vain_is_sealed_to_the_next_key_at_once() {
         if tried {
             stage.wait(61 * MINUTE);
         }
-        // Another key, in a card that comes as a file.
+        // A new key, in a card imported from a file.
         let next = Puppet::new(2);
         puppet.sealing = next.sealing;
         let card = puppet.card(START_MS + 9, true).into_bytes();

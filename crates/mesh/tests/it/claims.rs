@@ -1,6 +1,6 @@
-//! What a `Ready` says outside has to stand in the store once its writes are
-//! applied (GSP-01), and what goes to others keeps the rules of carrying. Every step
-//! of every person in these tests is held to it.
+//! Invariant checks, applied to every step of every node in these tests. Everything that a `Ready`
+//! sends or shows must be in the store once its writes are applied (GSP-01), and its frames must
+//! follow the rules of carrying.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,13 +13,13 @@ use tortalk_model::{EnvelopeId, IdentityKey, MailboxKey, MonoMillis};
 use tortalk_store::Store;
 use tortalk_wire::{AckResult, Frame, Msg};
 
-/// What one process has said and heard about carrying.
+/// The carrying-related frames that one node has sent and received.
 #[derive(Default)]
 pub(crate) struct Ledger {
     links: BTreeMap<LinkId, Talk>,
-    /// Spreads that are not answered, and where.
+    /// Unacknowledged spreads and their links.
     unanswered: BTreeMap<EnvelopeId, LinkId>,
-    /// What was wanted and did not come, of whom and when.
+    /// Outstanding requests, with their link and time.
     wanted: BTreeMap<EnvelopeId, (LinkId, MonoMillis)>,
 }
 
@@ -32,7 +32,7 @@ struct Talk {
 }
 
 impl Ledger {
-    /// Notes what the machine is told.
+    /// Records an input to the state machine.
     pub(crate) fn told(&mut self, input: &Input) {
         match input {
             Input::LinkUp { link, peer, .. } => {
@@ -73,7 +73,7 @@ impl Ledger {
         }
     }
 
-    /// Panics when the machine breaks a rule of carrying.
+    /// Panics if the state machine breaks a rule of carrying.
     pub(crate) fn hold(&mut self, ready: &Ready, store: &Store, now: MonoMillis) {
         for action in &ready.links {
             let LinkAction::Send(link, frame) = action else { continue };
@@ -129,8 +129,8 @@ impl Ledger {
     }
 }
 
-/// Panics when something is to be sent, answered or shown that `store` does not
-/// bear out. The writes of `ready` are applied, later ones are not.
+/// Panics if `ready` sends, answers or shows anything that `store` does not back up. Its writes
+/// must be applied, and no later ones.
 pub(crate) fn hold(ready: &Ready, store: &Store) {
     for action in &ready.relays {
         relay_action_holds(action, ready, store);
@@ -162,7 +162,7 @@ fn relay_action_holds(action: &RelayAction, ready: &Ready, store: &Store) {
     match action {
         RelayAction::Deposit { envelope, .. } => {
             let held = store.envelope(&envelope.id()).expect("readable").is_some();
-            // But for what is sealed for one relay's clock and left there alone.
+            // Except for envelopes resealed for one relay's clock and deposited only there.
             let other_clock = |event: &Event| matches!(event, Event::RelayClockDiffers { .. });
             assert!(held || ready.events.iter().any(other_clock), "left and not held");
         }
@@ -204,7 +204,7 @@ fn event_holds(event: &Event, ready: &Ready, store: &Store) {
         }
         Event::StateChanged { message_id, state, .. } => {
             let message = store.outgoing(message_id).expect("readable").expect("it is durable");
-            // Of several changes in one step the last is what stands.
+            // Of several changes in one step, the store reflects the last.
             let later = ready.events.iter().rev().find_map(|event| match event {
                 Event::StateChanged { message_id: id, state, .. } if id == message_id => {
                     Some(*state)

@@ -1,4 +1,4 @@
-//! Wall clocks that are wrong, and that are set while everything runs.
+//! Wall clocks that are wrong or that jump at run time.
 
 use core::time::Duration;
 
@@ -66,7 +66,7 @@ fn a_contact_whose_clock_is_behind_is_not_sent_everything_twice() {
         assert_eq!(handed(&stage.send_text(&puppet, "once")).len(), 1);
         assert!(handed(&stage.wait(Duration::from_secs(60))).is_empty(), "{offset}");
         stage.feed(Input::LinkDown { link });
-        // But sealed again when its life in the contact's clock comes to an end.
+        // It is resealed when it nears expiry by the contact's clock.
         let pending = |stage: &Stage| {
             use tortalk_mesh::Read;
             let pending = stage.person.store.pending_for(&puppet.identity.public(), None, 9);

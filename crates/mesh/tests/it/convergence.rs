@@ -1,5 +1,5 @@
-//! Whatever happened between two people and a third who carries, once it has stopped
-//! happening every text is there, once, and both know it.
+//! Property test for convergence. After any sequence of events between two users and a carrier,
+//! every text eventually arrives exactly once, and both users know it.
 
 use core::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::world::World;
 
 const DAY_MS: i64 = 24 * 3_600_000;
 
-/// What happens to them next.
+/// The next event in a scenario.
 #[derive(Debug, Clone)]
 enum Step {
     Send {
@@ -22,16 +22,16 @@ enum Step {
     Connect {
         from: usize,
     },
-    /// One of the two meets the third.
+    /// One of the two users links with the carrier.
     Meet {
         who: usize,
     },
-    /// No link is left but with the third.
+    /// All links close except those to the carrier.
     Part,
     BothDial,
     Cut(usize),
     Silence(usize),
-    /// Texts go into links that are dead, before there is another one.
+    /// Texts are sent into dead links before a new link exists.
     IntoNothing {
         from: usize,
         texts: usize,
@@ -86,7 +86,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// 16 cases, or as many as `PROPTEST_CASES` says.
+/// Runs 16 cases unless `PROPTEST_CASES` is set.
 fn config() -> Config {
     let asked = Config::default();
     let cases = if asked.cases == 256 { 16 } else { asked.cases };
@@ -109,7 +109,7 @@ proptest! {
     }
 }
 
-/// What was resealed for a carrier whose clock is 20 days ahead is carried by that clock.
+/// An envelope resealed for a carrier whose clock is 20 days ahead expires by that clock.
 #[test]
 fn a_carrier_forgets_what_it_took_while_its_clock_was_ahead() {
     let steps = [
@@ -137,17 +137,17 @@ fn tell<'a>(steps: impl Iterator<Item = &'a Step>, last: usize) -> Result<(), Te
     story.check_carrier()
 }
 
-/// The third, who has nothing to say.
+/// The third user, who only carries.
 const CARRIER: usize = 2;
 
 struct Story {
     world: World,
-    /// By sender: the texts, and the messages that they are in.
+    /// Texts and their message ids, per sender.
     sent: [Vec<(String, MessageId)>; 2],
     blocked: [bool; 2],
-    /// Somebody's clock was set, so a link may know of a wrong one.
+    /// True if a clock was changed, so a link may have an outdated reading.
     clocks_set: bool,
-    /// The most that somebody's clock was ahead.
+    /// The largest amount by which any clock was ahead.
     ahead_ms: i64,
 }
 
@@ -250,7 +250,7 @@ impl Story {
         }
     }
 
-    /// Ends all that is in the way.
+    /// Removes all injected failures.
     fn calm(&mut self) {
         for who in 0..3 {
             self.world.people[who].fails_next = false;
@@ -260,12 +260,12 @@ impl Story {
             self.block(who, false);
         }
         self.world.run();
-        // Links that are dead are found to be, duplicates are closed.
+        // Let dead links time out and duplicates close.
         self.world.advance(Duration::from_secs(46));
         self.world.advance(Duration::from_secs(6));
     }
 
-    /// Texts go into a link that is dead; another one is up before that is known.
+    /// Sends texts into a dead link and brings up another before the failure is detected.
     fn lose_the_link_of(&mut self, from: usize) {
         self.world.connect(from, 1 - from);
         self.world.run();
@@ -277,7 +277,7 @@ impl Story {
         self.world.advance(Duration::from_secs(46));
     }
 
-    /// Where a link is up nothing waits for another one.
+    /// Checks that nothing is pending while a link is up.
     fn check_links(&self) -> Result<(), TestCaseError> {
         let links = self.world.cables_between(0, 1).len();
         if self.clocks_set || links == 0 {
@@ -287,7 +287,7 @@ impl Story {
         self.check_texts()
     }
 
-    /// Gives them one new link each, and the timed tries a day and a half.
+    /// Gives each pair a new link and runs timed retries for a day and a half.
     fn heal(&mut self) {
         self.world.connect(0, 1);
         self.world.connect(0, CARRIER);
@@ -331,8 +331,8 @@ impl Story {
         Ok(())
     }
 
-    /// What is still carried is forgotten in time, at the latest when it expires. What was sealed
-    /// again for a carrier whose clock was ahead (CAR-18) expires later by as much.
+    /// Checks that carried envelopes are deleted by their expiry at the latest. Those resealed for
+    /// a carrier whose clock was ahead (CAR-18) expire correspondingly later.
     fn check_carrier(&mut self) -> Result<(), TestCaseError> {
         for _ in 0..(17 * DAY_MS + self.ahead_ms) / (DAY_MS / 4) {
             self.world.pace = Duration::from_secs(6 * 3600);

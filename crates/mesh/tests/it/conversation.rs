@@ -1,5 +1,5 @@
-//! The demo's conversation without sockets: two people talk, links break, one
-//! process dies in the middle; nothing is lost and nothing comes twice.
+//! The demo's conversation without sockets: two users talk while links break and one process dies.
+//! Nothing is lost or duplicated.
 
 use core::time::Duration;
 
@@ -44,7 +44,7 @@ fn a_link_that_breaks_at_every_possible_moment_neither_loses_nor_doubles() {
         let mut world = World::pair();
         let before = world.bytes;
         let ids: Vec<_> = (0..5).map(|i| world.send(0, 1, &format!("m{i}"))).collect();
-        // One round moves what each side has to say; cut after some of them.
+        // Each round delivers both sides' output. Cut after a varying number of rounds.
         world.run_until(|world| world.bytes >= before + bytes);
         world.cut_all();
         if bytes % 2 == 0 {
@@ -81,7 +81,7 @@ fn strangers_see_names_and_nothing_else() {
     let nearby = world.people[0].mesh.nearby();
     assert_eq!(nearby.len(), 1);
     assert_eq!((nearby[0].name.as_str(), nearby[0].contact), ("bob", false));
-    // Alice adds Bob; Bob is told so and nothing is delivered before he agrees.
+    // Alice adds Bob. He is notified, and nothing is delivered until he accepts.
     let identity = world.identity(1);
     let add = tortalk_mesh::Command::AddContact {
         identity,
@@ -98,7 +98,7 @@ fn strangers_see_names_and_nothing_else() {
     world.run();
     assert_eq!(world.state(0, &id), DeliveryState::WaitingForKey);
     assert!(world.people[1].received().is_empty());
-    // Bob agrees: what waited arrives without another word.
+    // Bob accepts, and the pending messages arrive with no further action.
     let identity = world.identity(0);
     let add = tortalk_mesh::Command::AddContact {
         identity,

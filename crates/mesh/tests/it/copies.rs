@@ -1,4 +1,4 @@
-//! One profile in two places: what tells of it, and a copy that is put back.
+//! Detection of a second copy of a profile, and restoring from a backup.
 
 use core::time::Duration;
 
@@ -17,7 +17,7 @@ const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR_MS: u64 = 3_600_000;
 
-/// What a person was told of other copies of their profile.
+/// Returns the events about other copies that a node has emitted.
 fn told(person: &Person) -> Vec<Option<Elsewhere>> {
     let told = person.events.iter().filter_map(|event| match event {
         Event::ProfileElsewhere { how } => Some(*how),
@@ -134,7 +134,7 @@ fn a_link_with_ourselves_tells_of_another_copy_but_not_one_with_this_very_proces
         assert_eq!(told(person), [Some(Elsewhere::Link)], "said once");
         assert_eq!(person.mesh.elsewhere(), Some(Elsewhere::Link));
     }
-    // The last sign is a minute old.
+    // The last evidence is a minute old.
     world.advance(2 * MINUTE - SECOND);
     for person in &world.people {
         assert_eq!(person.mesh.elsewhere(), Some(Elsewhere::Link));
@@ -179,7 +179,7 @@ fn who_takes_our_mailbox_over_is_another_copy_unless_it_may_have_been_us() {
     let mut net = Net::pair([&[], &[0]], 1);
     let keys = &net.world.people[1].keyring;
     let mailboxes = [keys.contact_mailbox.public(), keys.intro_mailbox.public()];
-    // What a process sent before it was killed came after what this one sent.
+    // A killed process's request arrives after its successor's.
     for mailbox in mailboxes {
         net.end_stream(1, 0, mailbox, PullEnd::Superseded);
     }
@@ -188,7 +188,7 @@ fn who_takes_our_mailbox_over_is_another_copy_unless_it_may_have_been_us() {
     assert!(net.has_stream(1, 0, mailboxes[0]));
     net.end_stream(1, 0, mailboxes[0], PullEnd::Superseded);
     assert_eq!(told(&net.world.people[1]), [Some(Elsewhere::Relay)]);
-    // A relay that ends streams for its own reasons says nothing of the kind.
+    // A relay that ends streams for its own reasons is no evidence of a copy.
     let mut net = Net::pair([&[], &[0]], 1);
     net.advance(90 * SECOND);
     net.end_stream(1, 0, mailboxes[0], PullEnd::Again);
@@ -197,7 +197,7 @@ fn who_takes_our_mailbox_over_is_another_copy_unless_it_may_have_been_us() {
     assert!(told(&net.world.people[1]).is_empty());
 }
 
-/// Links the puppet, who says that it has our card with this sequence.
+/// Links the puppet, which claims to have our card with this sequence.
 fn says_it_has(stage: &mut Stage, who: &Puppet, seq: u64) -> Vec<tortalk_mesh::LinkAction> {
     let (link, _) = stage.link(who, Role::Responder);
     let Frame::Hello(mut hello) = who.hello() else { panic!("a hello") };
@@ -226,7 +226,7 @@ fn a_contact_who_has_a_newer_card_of_ours_tells_of_another_copy() {
     assert!(signed > newer);
     assert_eq!(told(&stage.person), [Some(Elsewhere::Card)]);
     assert!(stage.person.mesh.is_older_copy());
-    // A stranger's word is worth nothing.
+    // A stranger's claim is ignored.
     says_it_has(&mut stage, &Puppet::new(2), newer + 9);
     assert_eq!(own_seq(&stage), signed);
 }

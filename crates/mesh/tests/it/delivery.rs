@@ -1,4 +1,4 @@
-//! spec/delivery.md: states from evidence, receipts on both sides.
+//! spec/delivery.md: delivery states, and sending and receiving receipts.
 
 use core::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::person::{Person, START_MS};
 use crate::puppet::{Puppet, Stage, ack, handed, msg, refused};
 use crate::world::World;
 
-/// A text of the person to the puppet, with what the puppet opened.
+/// Sends a text to the puppet and returns the opened message and its envelope id.
 fn sent(stage: &mut Stage, puppet: &Puppet, text: &str) -> (OpenedMessage, EnvelopeId) {
     let actions = stage.send_text(puppet, text);
     let (msg, id) = handed(&actions).pop().expect("handed over at once");
@@ -36,7 +36,7 @@ fn entry(message: &OpenedMessage, kind: ReceiptKind) -> ReceiptEntry {
     ReceiptEntry { message_id, signed_hash, kind }
 }
 
-/// Hands over a receipt of `puppet`, and the acknowledgement's result.
+/// Hands over a receipt from `puppet` and returns the acknowledgement's result.
 fn receipt(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, entry: ReceiptEntry) -> AckResult {
     let receipt = puppet.message(stage.person.identity(), Body::Receipt(vec![entry]));
     let envelope = puppet.seal(&stage.person, &receipt);
@@ -114,7 +114,7 @@ fn who_is_no_contact_any_more_gets_no_receipt() {
     let message = puppet.text(&stage.person, "hello");
     let envelope = puppet.seal(&stage.person, &message);
     let identity = puppet.identity.public();
-    // The message and the block come in one batch: the receipt is made at its end.
+    // The message and the block are in one batch, and receipts are created at its end.
     let msg = {
         let bytes = tortalk_wire::EnvelopeBytes::from(&envelope);
         Frame::Msg(Msg { ttl: 0, stamp: tortalk_wire::StampBytes::default(), envelope: bytes })
@@ -144,7 +144,7 @@ fn a_receipt_is_neither_answered_nor_sealed_again() {
     };
     let actions = stage.frame(link, Frame::Msg(msg));
     assert!(handed(&actions).is_empty(), "no receipt for a receipt");
-    // Our own receipt, refused for its key: gone.
+    // Our own receipt is dropped when it is rejected for its key.
     let text = puppet.text(&stage.person, "hi");
     let envelope = puppet.seal(&stage.person, &text);
     let msg = Msg {
@@ -275,7 +275,7 @@ fn after_ninety_days_without_a_receipt_it_is_not_confirmed() {
     assert!(handed(&actions).is_empty());
 }
 
-/// What the puppet's envelope makes the person hand over.
+/// Sends `body` from the puppet and returns the number of envelopes handed over in response.
 fn answers(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, body: Body) -> usize {
     let message = puppet.message(stage.person.identity(), body);
     let envelope = puppet.seal(&stage.person, &message);

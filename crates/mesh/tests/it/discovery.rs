@@ -1,4 +1,4 @@
-//! What the machine makes of beacons, neighbours and ends of dials.
+//! Handling of beacons, mDNS neighbours and finished dials.
 
 use core::net::SocketAddr;
 use core::time::Duration;
@@ -128,7 +128,7 @@ fn whoever_was_linked_is_looked_for_after_a_new_address_or_a_sleep() {
         assert_eq!(dials.iter().map(|dial| dial.address).collect::<Vec<_>>(), [home]);
         stage.feed(Input::Dialled { address: home, reached: true });
     };
-    // The link ends before the new address is told, and after it.
+    // The link closes before, and then after, the new address is reported.
     let link = found(&mut stage);
     stage.feed(Input::LinkDown { link });
     assert!(stage.person.dials.is_empty(), "they may have gone");
@@ -138,12 +138,12 @@ fn whoever_was_linked_is_looked_for_after_a_new_address_or_a_sleep() {
     stage.feed(Input::AddressUp);
     stage.feed(Input::LinkDown { link });
     looked_for(&mut stage);
-    // The computer sleeps, and the link has died meanwhile.
+    // The host suspends and the link dies in the meantime.
     let link = found(&mut stage);
     stage.now.mono = stage.now.mono + Duration::from_secs(9 * 3600);
     stage.feed(Input::LinkDown { link });
     looked_for(&mut stage);
-    // Who went long ago has a dead link at both ends, and answers beacons.
+    // A peer lost long ago has also dropped the link, and will answer beacons.
     let link = found(&mut stage);
     stage.feed(Input::LinkDown { link });
     stage.wait(Duration::from_secs(60));

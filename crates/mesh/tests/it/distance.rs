@@ -1,6 +1,6 @@
-//! Two people who never share a network or an hour online, through one relay.
+//! Two users who never share a network or an hour online communicate through one relay.
 //!
-//! `cargo xtask show distance` runs these and prints what happened when.
+//! `cargo xtask show distance` runs these tests and prints a timeline.
 
 use core::time::Duration;
 
@@ -13,23 +13,23 @@ use crate::relay_net::Net;
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3600);
-/// Who is online, by number.
+/// The users' indices.
 const ALICE: usize = 0;
 const BOB: usize = 1;
 const NAMES: [&str; 2] = ["Alice", "Bob"];
-/// The hours of the day at which they are.
+/// The hour of the day at which each is online.
 const HOURS: [u64; 2] = [8, 20];
 
-/// What happens to the two, told line by line.
+/// A scenario that prints its timeline.
 struct Story {
     net: Net,
     title: &'static str,
-    /// Whoever was online, and in which hour of the story.
+    /// Each hour of the scenario in which a user was online.
     online: Vec<(u64, usize)>,
 }
 
 impl Story {
-    /// Alice, who has no relay, and Bob, who has one; both are away.
+    /// Starts with Alice, who has no relay, and Bob, who has one. Both are offline.
     fn begin(title: &'static str) -> Self {
         let mut net = Net::new(&[("alice", &[]), ("bob", &[0])], 1);
         net.keys_are_tended = true;
@@ -48,7 +48,7 @@ impl Story {
         println!("@\t{}\t{day}\t{hour:02}:{minute:02}\t{who}\t{what}", self.title);
     }
 
-    /// Somebody is online for their hour of that day, and nobody else.
+    /// Brings one user online for their hour of `day`, with the other offline.
     fn online(&mut self, day: u64, who: usize, act: impl FnOnce(&mut Self)) {
         let starts = UnixMillis(START_MS + (24 * day + HOURS[who]) * 3_600_000);
         let wait = starts.0.checked_sub(self.net.world.now.wall.0).expect("days go forward");
@@ -77,7 +77,7 @@ impl Story {
         self.net.world.state(person, id)
     }
 
-    /// Whoever is online reads what has come since they looked last.
+    /// Checks the texts that a user has received since the last check.
     fn read(&mut self, person: usize, expected: &[&str]) {
         assert_eq!(self.net.world.people[person].received(), expected);
         self.net.world.people[person].events.clear();
@@ -97,8 +97,8 @@ impl Story {
         message.expect("hers").envelope_id
     }
 
-    /// Alice is online each of these days; it is told when a message of hers had to
-    /// be sealed again. How often that was.
+    /// Brings Alice online on each of `days` and logs when her message is resealed. Returns the
+    /// number of reseals.
     fn alice_goes_on(
         &mut self,
         days: core::ops::RangeInclusive<u64>,
@@ -119,7 +119,7 @@ impl Story {
         again
     }
 
-    /// Invite, request, accept and a message each way, in five days.
+    /// Runs invite, request, acceptance and one message each way, over five days.
     fn meet(&mut self) {
         let mut text = String::new();
         self.online(0, BOB, |story| {
@@ -178,7 +178,7 @@ impl Story {
         });
     }
 
-    /// Alice's request to Bob.
+    /// Returns Alice's request to Bob.
     fn request(&self) -> MessageId {
         let bob = self.net.world.identity(BOB);
         let contacts = self.net.world.people[ALICE].store.contacts().expect("readable");
@@ -186,7 +186,7 @@ impl Story {
         contact.requested.expect("asked")
     }
 
-    /// Nobody shared an hour or a link, whatever else happened.
+    /// Checks that the users never shared an hour or a link.
     fn end(&self) {
         let shared = |(hour, who): &(u64, usize)| {
             self.online.iter().any(|(other, person)| hour == other && who != person)
@@ -198,7 +198,7 @@ impl Story {
     }
 }
 
-/// Bob is away from day 3; Alice is online daily.
+/// Bob is offline from day 3; Alice is online daily.
 #[test]
 fn after_twenty_days_away_messages_are_there() {
     let mut story = Story::begin("twenty days");
@@ -225,7 +225,7 @@ fn after_twenty_days_away_messages_are_there() {
     story.end();
 }
 
-/// Bob is away from day 3; his published key ends on day 28.
+/// Bob is offline from day 3; his published key expires on day 28.
 #[test]
 fn after_forty_days_away_a_new_key_is_read_and_messages_arrive() {
     let mut story = Story::begin("forty days");
@@ -260,7 +260,7 @@ fn after_forty_days_away_a_new_key_is_read_and_messages_arrive() {
     story.end();
 }
 
-/// Bob's computer breaks on day 4; he has a backup of day 3, without seeds.
+/// Bob's computer breaks on day 4; he has a backup from day 3, without seeds.
 #[test]
 fn after_a_reinstall_from_a_backup_without_seeds_messages_arrive() {
     let mut story = Story::begin("reinstall");

@@ -1,4 +1,4 @@
-//! spec/gossip.md, rule by rule, with a puppet at the other end.
+//! spec/gossip.md, rule by rule, against a puppet peer.
 
 use core::time::Duration;
 
@@ -208,7 +208,7 @@ fn a_fault_stops_what_came_behind_it_and_nothing_before_it() {
         let message = puppet.text(&stage.person, text);
         msg(&puppet.seal(&stage.person, &message))
     });
-    // All three are there at once, and one commit makes them durable.
+    // All three arrive together and are committed at once.
     let inputs = [before, Frame::End, behind].map(|frame| Input::Frame { link, frame });
     let (actions, _) = stage.person.step(inputs.into(), stage.now);
     assert_eq!(closed(&actions, link), Some(ByeReason::Protocol));
@@ -303,7 +303,7 @@ fn an_ack_does_not_stop_the_origin() {
         }
         sent
     };
-    // One hour, then six, then days: nothing in between, whatever the peer says.
+    // Retries come after one hour, six hours, then daily, regardless of the peer's answers.
     for wait in [1, 6, 24, 24] {
         assert!(hours(&mut stage, wait - 1).is_empty(), "before {wait} h are over");
         let again = hours(&mut stage, 1);
@@ -319,7 +319,7 @@ fn an_ack_does_not_stop_the_origin() {
 fn a_contacts_key_is_judged_by_the_contacts_clock() {
     let puppet = Puppet::new(1);
     let mut stage = Stage::new();
-    // Our own clock is a year ahead: by it the puppet's key is long past.
+    // Our clock is a year ahead, so by it the puppet's key has long expired.
     stage.person.clock_offset_ms = 52 * i64::try_from(WEEK_MS).expect("small");
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
@@ -384,7 +384,7 @@ fn links_over_tor_are_young_for_thirty_seconds_and_give_way_to_others() {
         for (waited, is_young) in [(29, true), (30, false)] {
             let mut puppet = Puppet::new(1);
             puppet.instance_id = InstanceId::from_bytes([0xff; 16]);
-            // Both over Tor: our instance is the lower one, so ours stays while it is young.
+            // Both over Tor: our instance id is lower, so our link wins while it is young.
             let mut stage = Stage::new();
             stage.add(&puppet);
             let (first, _) = stage.link_over_tor(&puppet, role);
@@ -393,7 +393,7 @@ fn links_over_tor_are_young_for_thirty_seconds_and_give_way_to_others() {
             let first_stays = is_young && role == Role::Initiator;
             let loser = if first_stays { second } else { first };
             assert_eq!(closed(&actions, loser), Some(ByeReason::Duplicate), "{role:?} {waited}");
-            // A link on the network stays beside one over Tor, whichever came first.
+            // A local link wins over a Tor link, whichever came first.
             let mut stage = Stage::new();
             stage.add(&puppet);
             let (near, _) = stage.link(&puppet, role);

@@ -1,5 +1,5 @@
-//! Nothing gets stuck: whatever the order in which links, proofs, cards and
-//! answers come, what can be handed over is handed over, and once.
+//! Liveness of handover. For any order of links, proofs, cards and answers, everything deliverable
+//! is handed over exactly once.
 
 use core::time::Duration;
 
@@ -96,7 +96,7 @@ fn a_contact_with_a_new_mailbox_gets_what_was_sealed_for_the_old_one() {
     texts.sort_unstable();
     texts.dedup();
     assert_eq!(texts.len(), 300, "each, once");
-    // What the old mailbox is said to have comes at its next try.
+    // The envelope acknowledged for the old mailbox is resent at its next retry.
     let again = handed(&stage.wait(Duration::from_secs(3600)));
     let envelope = tortalk_model::Envelope::parse(again[0].0.envelope.to_vec()).expect("ours");
     assert_eq!(envelope.header().mailbox, puppet.contact.public());
@@ -108,8 +108,8 @@ fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Stage::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
-    // No key is valid when the card with the new mailbox comes, so everything
-    // stays sealed for the old one.
+    // No key is valid when the card with the new mailbox arrives, so everything stays sealed for
+    // the old one.
     for i in 0..600 {
         stage.send_text(&puppet, &format!("{i}"));
     }
@@ -120,10 +120,10 @@ fn a_mailbox_that_is_not_proved_holds_nothing_else_up() {
     stage.frame(link, puppet.hello());
     stage.frame(link, Frame::Pull);
     assert!(handed(&stage.frame(link, puppet.card_frame(START_MS + 1))).is_empty());
-    // Now it is: a new text is behind six hundred that cannot go.
+    // Now a key is valid, and a new text is queued behind 600 undeliverable ones.
     stage.frame(link, puppet.hello_at(UnixMillis(START_MS + WEEK_MS), 256));
     assert_eq!(handed(&stage.send_text(&puppet, "new")).len(), 1);
-    // And with the old mailbox proved these go too.
+    // Once the old mailbox is proved, those are sent too.
     let sent = stage.frame(link, proofs_of([&old], Role::Initiator));
     assert_eq!(handed(&sent).len(), 255, "the window");
 }

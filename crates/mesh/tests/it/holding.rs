@@ -1,4 +1,4 @@
-//! spec/carrying.md: what is taken and held for others.
+//! spec/carrying.md: accepting and holding envelopes for others.
 
 use core::time::Duration;
 
@@ -37,7 +37,7 @@ fn who_carries_for_nobody_keeps_what_is_held_and_takes_nothing_more() {
     let [held, open, new] = [1, 2, 3].map(|n| foreign(n, START_MS + WEEK_MS).0);
     stage.frame(link, with_ttl(&held, 2));
     assert_eq!(wanted(&stage.frame(link, have(&[open.id()])), link), [open.id()]);
-    // The same on another link, which would be asked next.
+    // The same offer on another link, which would be requested next.
     let carol = Puppet::new(2);
     stage.add(&carol);
     let other = stage.introduce(&carol);
@@ -55,7 +55,7 @@ fn who_carries_for_nobody_keeps_what_is_held_and_takes_nothing_more() {
     }
     assert!(stage.person.store.holds(&held.id()).expect("readable"));
     assert!(!stage.person.store.holds(&open.id()).expect("readable"));
-    // What is for oneself is another matter.
+    // Envelopes addressed to us are unaffected.
     let message = bob.text(&stage.person, "for you");
     let envelope = bob.seal(&stage.person, &message);
     assert_eq!(stage.hand_over(link, envelope.as_bytes()).result, AckResult::Stored);
@@ -156,7 +156,7 @@ fn a_giver_has_an_eighth_and_nobody_is_pushed_out() {
     assert!(stage.person.store.holds(&first).expect("readable"));
     let carried = stage.person.store.carried().expect("readable");
     assert_eq!(carried.iter().map(|carried| carried.envelopes).sum::<u64>(), 4096);
-    // A new start counts what is there, and room comes back with expiry.
+    // A restart recounts the stored envelopes, and expiry frees the quota.
     stage.person.restart();
     stage.feed(Input::Started);
     let link = stage.introduce(&givers[8]);
@@ -202,13 +202,13 @@ fn an_envelope_is_wanted_of_one_at_a_time() {
     for link in &links[1..] {
         assert!(wanted(&stage.frame(*link, have(&[id])), *link).is_empty());
     }
-    // It does not come in time: the next who offered it is asked.
+    // On timeout, request it from the next peer that offered it.
     let due = stage.person.mesh.next_deadline(stage.now);
     assert!(due <= stage.now.mono + 10 * SECOND);
     stage.wait(9 * SECOND);
     let actions = stage.wait(SECOND);
     assert_eq!(wanted(&actions, links[1]), [id]);
-    // That one leaves: the next.
+    // When that peer disconnects, move on to the next.
     let actions = stage.feed(Input::LinkDown { link: links[1] });
     assert_eq!(wanted(&actions, links[2]), [id]);
     let acks = acks(&stage.frame(links[2], with_ttl(&envelope, 1)));
@@ -257,7 +257,7 @@ fn a_flood_of_offers_is_not_read() {
     }
     stage.frame(link, purge(&[key]));
     assert!(stage.person.store.holds(&envelope.id()).expect("readable"), "one too many");
-    // The three share one budget.
+    // The three frame types share one rate limit.
     for frame in [want(&[foreign(1, 0).0.id()]), purge(&[foreign(1, 0).1])] {
         stage.wait(SECOND);
         for _ in 0..64 {
@@ -289,7 +289,7 @@ fn a_recipient_who_comes_is_handed_what_is_carried_whatever_its_ttl() {
     stage.frame(to_bob, ack(envelope.id(), AckResult::Stored));
     assert!(handed(&stage.frame(to_bob, Frame::Pull)).is_empty(), "once");
     assert!(stage.person.store.holds(&envelope.id()).expect("readable"), "until it is purged");
-    // And one that comes while the recipient is here goes on at once.
+    // An envelope that arrives while the recipient is linked is forwarded immediately.
     let (next, _) = foreign(2, START_MS + WEEK_MS);
     let header = EnvelopeHeader { mailbox: bob.contact.public(), ..next.header().clone() };
     let next = Envelope::build(&header, next.sealed()).expect("well-formed");

@@ -1,4 +1,4 @@
-//! What nobody can tell from what they see: whose a mailbox for contacts is.
+//! Unlinkability: observers cannot determine who owns a contact mailbox.
 
 use core::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::relay_net::Net;
 const PEOPLE: usize = 20;
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// Keys as a profile has them: other ones for strangers than for contacts.
+/// Installs separate keys for strangers and for contacts, as a real profile has.
 fn apart(keys: &mut Keyring, random: &mut Seeded) {
     keys.sealing = [Published::ToStrangers, Published::ToContacts]
         .map(|published| SealingKey {
@@ -28,13 +28,13 @@ fn apart(keys: &mut Keyring, random: &mut Seeded) {
         .into();
 }
 
-/// What a neighbour is shown, and what it says of itself.
+/// A neighbour's view of a user's intro card.
 struct Shown {
     seq: u64,
     keys: Vec<KeyId>,
 }
 
-/// What a relay has of a mailbox for contacts.
+/// A relay's view of a contact mailbox.
 struct Seen {
     owner: usize,
     seq: u64,
@@ -52,7 +52,7 @@ fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is(
         net.world.feed(person, vec![keyring]);
     }
     net.run();
-    // Each begins at another hour, and then somebody writes to each.
+    // Each user starts at a different hour and then receives a message.
     net.world.pace = HOUR;
     for (person, name) in names.iter().enumerate() {
         net.advance(HOUR);
@@ -98,7 +98,7 @@ fn a_relay_and_a_neighbour_together_do_not_find_whose_a_mailbox_for_contacts_is(
         shown.iter().any(|card| card.keys.iter().any(|key| mailbox.keys.contains(key)))
     });
     assert_eq!(by_key.count(), 0, "no envelope names a key that strangers know");
-    // The nearest moment of signing, whatever lies between the two as a rule.
+    // Match by the nearest signing time, for every possible fixed offset.
     let most = (0..12).map(|hours| {
         let right = seen.iter().filter(|mailbox| {
             let apart = |card: &Shown| (card.seq.abs_diff(mailbox.seq)).abs_diff(hours * 3_600_000);

@@ -1,4 +1,4 @@
-//! Who recognises whom before they say who they are, and what a node is called where it is.
+//! Recognition of contacts before authentication, and instance id changes.
 
 use core::net::SocketAddr;
 use core::time::Duration;
@@ -25,7 +25,7 @@ fn seen_by(stage: &mut Stage, visibility: Visibility) {
     stage.person.command(set, stage.now).0.expect("always possible");
 }
 
-/// Whether these acquaintances of the person have this identity among them.
+/// Returns true if the node's acquaintances include `other`.
 fn are_with(known: &Acquaintances, person: &Person, other: &Puppet) -> bool {
     let me = person.identity();
     let theirs = Arc::new(IdentitySecret::from_seed(*other.identity.seed()));
@@ -128,7 +128,7 @@ fn who_is_not_recognised_hears_us_at_once_and_then_seldom() {
         stage.wait(Duration::from_secs(1));
         stage.person.beacons - before
     };
-    // The last one by schedule is less than 24 s ago.
+    // The last scheduled beacon was less than 24 s ago.
     assert_eq!(beacons(&mut stage), 1, "they may know us");
     stage.wait(Duration::from_secs(5));
     let dials = stage.person.dials.len();

@@ -1,5 +1,5 @@
-//! What was written goes on as soon as it can, whatever held it up before: within 10 s over a
-//! relay from the moment in which both ends could.
+//! Liveness after delays. Whatever blocked a message, it is delivered through a relay within 10 s
+//! of both ends becoming able to.
 
 use core::time::Duration;
 
@@ -14,12 +14,12 @@ const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3600);
 const DAY: Duration = Duration::from_secs(24 * 3600);
 const DAY_MS: i64 = 24 * 3_600_000;
-/// In which everything has to have gone on.
+/// Time within which everything must be delivered.
 const SOON: Duration = Duration::from_secs(10);
 const ALICE: usize = 0;
 const BOB: usize = 1;
 
-/// Alice and Bob with one relay, whose keys are renewed as a profile does it.
+/// Returns Alice and Bob with one relay and automatic key rotation.
 fn pair() -> Net {
     let mut net = Net::pair([&[0], &[0]], 1);
     net.keys_are_tended = true;
@@ -75,7 +75,7 @@ fn a_relay_that_gets_the_right_time_takes_what_it_refused_and_has_what_it_forgot
         let id = net.world.send(ALICE, BOB, "meanwhile");
         net.advance(SECOND);
         net.relays[0].clock_offset_ms = 0;
-        // It notices that its clock was set, and lets everybody begin again.
+        // The relay notices its clock jump and makes all clients reconnect.
         net.break_connections(0);
         net.advance(SOON);
         assert_eq!(net.world.state(ALICE, &id), DeliveryState::AtRelay, "{days}");

@@ -1,5 +1,5 @@
-//! The machine with a real store: whole conversations over real links in
-//! virtual time, and a puppet peer that breaks one rule at a time.
+//! Integration tests of the state machine with a real store: full conversations over real links in
+//! virtual time, and a scripted peer (the puppet) that breaks one rule at a time.
 
 mod adopting;
 mod cards;

@@ -1,4 +1,4 @@
-//! People with many contacts: everybody has their turn, and nothing is done for all at once.
+//! Users with many contacts: every contact is served, and work is done incrementally.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -26,7 +26,7 @@ fn relay() -> RelayAddress {
     RelayAddress::new(host, 443, RelaySecret::from_seed([9; 32]).public()).expect("an address")
 }
 
-/// Somebody with contacts who are not here and have their mailboxes at one relay.
+/// Returns a node with offline contacts whose mailboxes are all at one relay.
 fn with_contacts() -> (Stage, Vec<Puppet>) {
     let mut stage = Stage::new();
     let puppets: Vec<Puppet> = (1..=CONTACTS).map(Puppet::new).collect();
@@ -38,7 +38,7 @@ fn with_contacts() -> (Stage, Vec<Puppet>) {
     (stage, puppets)
 }
 
-/// Envelopes that are held for somebody.
+/// Returns the number of envelopes held for `puppet`.
 fn held_for(stage: &Stage, puppet: &Puppet) -> usize {
     let identity = puppet.identity.public();
     stage.person.store.pending_for(&identity, None, 99).expect("readable").len()
@@ -49,7 +49,7 @@ fn held_for(stage: &Stage, puppet: &Puppet) -> usize {
 fn the_drops_of_all_contacts_are_read_in_turn() {
     let (mut stage, puppets) = with_contacts();
     stage.person.relay_actions.clear();
-    // A week is left of each card.
+    // Each card expires in a week.
     stage.wait(22 * DAY);
     let (relay, mut read) = (relay().key(), BTreeSet::<MailboxKey>::new());
     for _ in 0..CONTACTS {
@@ -99,7 +99,7 @@ fn a_new_card_goes_to_one_after_the_other_and_a_start_does_not_stop_that() {
     }
     assert_eq!(before, puppets.len());
     assert!(stage.person.mesh.next_deadline(stage.now) > stage.now.mono, "there is no more to do");
-    // Whoever was not told of one new card needs the next alone.
+    // A contact who missed one card update needs only the next.
     let keyring = stage.person.rotated(renew);
     stage.feed(keyring);
     (0..2 * puppets.len()).for_each(|_| drop(stage.feed(Input::Tick)));
@@ -118,7 +118,7 @@ fn a_new_card_goes_to_one_after_the_other_and_a_start_does_not_stop_that() {
 fn one_card_is_sent_when_the_relays_have_the_new_mailbox() {
     let mut net = Net::pair([&[0], &[0, 1]], 2);
     let bob = net.world.identity(1);
-    // What Bob has left for Alice, and how many relays the card names that she has of him.
+    // The number of Bob's deposits for Alice, and of relays in her copy of his card.
     let told = |net: &Net| {
         let left = net.relays[0].left.iter().filter(|(from, ..)| *from == 1).count();
         let contact = net.world.people[0].mesh.contact(&bob).expect("a contact");
@@ -126,7 +126,7 @@ fn one_card_is_sent_when_the_relays_have_the_new_mailbox() {
         (left, card.contact().expect("for contacts").relays.len())
     };
     let (before, _) = told(&net);
-    // What is drawn is the same each time: other keys than before come after them.
+    // The RNG is deterministic, so repeat the rotation to get fresh keys.
     let renewed = |net: &mut Net, time: usize| {
         let keyring =
             net.world.people[1].rotated(|keys, random| (0..time).for_each(|_| renew(keys, random)));
@@ -136,7 +136,7 @@ fn one_card_is_sent_when_the_relays_have_the_new_mailbox() {
     };
     renewed(&mut net, 1);
     assert_eq!(told(&net), (before + 1, 2));
-    // One that is not reached holds nothing up.
+    // An unreachable relay does not block the broadcast.
     net.relays[1].manners.unreachable = true;
     net.break_connections(1);
     renewed(&mut net, 2);

@@ -1,4 +1,4 @@
-//! What contacts are called.
+//! Contact names.
 
 use tortalk_mesh::{Command, CommandError, Contact, Event, Outcome, Read as _, Write};
 use tortalk_model::IdentityKey;
@@ -24,7 +24,7 @@ fn digits(world: &World, whom: usize) -> String {
     world.identity(whom).to_string()[..8].to_owned()
 }
 
-/// Everybody is linked with the first.
+/// Links every user with the first.
 fn link_all(world: &mut World) {
     for other in 1..world.people.len() {
         world.connect(0, other);
@@ -44,7 +44,7 @@ fn who_was_added_without_a_name_is_called_as_they_call_themselves() {
     assert_eq!(name(&world, 0, 1), "Bob");
     assert_eq!(name(&world, 0, 2), digits(&world, 2), "they give no name");
     assert_eq!(name(&world, 0, 3), "Caro", "the user has named them");
-    // Once they have a name, it is the user's; who had none has one now.
+    // A name is kept once it is set. A contact without one gets it now.
     for person in [1, 2] {
         world.command(person, Command::SetOwnName { name: "Robert".into() }).expect("a name");
     }
@@ -74,7 +74,7 @@ fn nobody_gets_a_name_that_another_contact_has() {
     let taken = |identity, wanted: &str| {
         Ok(Outcome::ContactOfOtherName { identity, wanted: wanted.to_owned() })
     };
-    // By their own name, by the user's, and by another name for somebody who has one.
+    // Collisions through a card's name, a user-chosen name and a rename.
     assert_eq!(world.command(0, add(other, "")), taken(other, "BOB"));
     assert_eq!(name(&world, 0, 2), "BOB (2)");
     assert_eq!(world.command(0, add(jurgen, " bob")), taken(jurgen, "bob"));
@@ -86,7 +86,7 @@ fn nobody_gets_a_name_that_another_contact_has() {
     assert_eq!(world.command(0, add(dora, "JU\u{308}RGEN")), taken(dora, "JU\u{308}RGEN"));
     assert_eq!(world.command(0, add(dora, "jürgen")), taken(dora, "jürgen"), "once more");
     assert_eq!(name(&world, 0, 4), "jürgen (2)");
-    // One's own name in other letters is free.
+    // A contact can be renamed to another spelling of its own name.
     assert_eq!(world.command(0, rename(bob, "bob")), Ok(Outcome::Contact(bob)));
     let said = world.people[0].events.iter().any(|event| {
         *event == Event::NameTaken { identity: other, name: "BOB (2)".into(), wanted: "BOB".into() }

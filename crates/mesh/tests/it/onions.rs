@@ -16,12 +16,12 @@ use crate::puppet::{Puppet, Stage, closed};
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// A service whose keys are easy to tell apart.
+/// Returns a service with easily recognisable keys.
 fn onion(number: u8) -> OnionAddress {
     OnionAddress { public: [number; 32], port: 45_454, client_auth: [100 + number; 32] }
 }
 
-/// Takes in a card with an onion service, which makes its owner a contact.
+/// Imports a card with an onion service, which makes its owner a contact.
 fn import(stage: &mut Stage, puppet: &Puppet, seq: u64, onion: OnionAddress) {
     let card = puppet.card_with_onion(seq, onion).into_bytes();
     let import = Command::ImportCard { card, name: "puppet".into() };
@@ -33,12 +33,12 @@ fn set_blocked(stage: &mut Stage, puppet: &Puppet, blocked: bool) {
     stage.person.command(Command::SetBlocked { identity, blocked }, stage.now).0.expect("known");
 }
 
-/// Whom the person has dialled over Tor since the last look.
+/// Returns the contacts dialled over Tor since the last call.
 fn dialled(stage: &mut Stage) -> Vec<IdentityKey> {
     core::mem::take(&mut stage.person.onion_dials).iter().map(|dial| dial.contact).collect()
 }
 
-/// The dial of the service in the newest card ends; if it has reached anybody, a link is up.
+/// Ends the dial to the service in the puppet's newest card. If it succeeded, a link is already up.
 fn ended(stage: &mut Stage, puppet: &Puppet) {
     let contact = puppet.identity.public();
     let all = stage.person.store.contacts().expect("readable");
@@ -48,17 +48,17 @@ fn ended(stage: &mut Stage, puppet: &Puppet) {
     stage.feed(Input::OnionDialled(OnionDial { contact, public: onion.public, port: onion.port }));
 }
 
-/// Lets time go by as a driver does: the machine is asked when it wants to be.
+/// Advances time like a driver, ticking at each requested deadline.
 fn pass(stage: &mut Stage, duration: Duration) {
     let until = stage.now.mono + duration;
     while stage.now.mono < until {
         let next = stage.person.mesh.next_deadline(stage.now).clamp(stage.now.mono, until);
-        // A deadline that stays would keep a driver busy.
+        // A deadline that never advances would make a driver busy-loop.
         stage.wait(next.since(stage.now.mono).max(Duration::from_millis(1)));
     }
 }
 
-/// Somebody with an onion service who is a contact, Tor works, and nothing is to be done.
+/// Returns an idle node with working Tor and one contact that has an onion service.
 fn at_rest(puppet: &Puppet) -> Stage {
     let mut stage = Stage::new();
     import(&mut stage, puppet, START_MS, onion(1));
@@ -104,7 +104,7 @@ fn cards_name_our_onion_service_from_when_it_was_up() {
         panic!("a card")
     };
     assert_eq!(Card::parse(&card).expect("ours").seq(), seq);
-    // A later run goes on with it, whatever Tor does.
+    // A later run keeps listing it, regardless of Tor's state.
     stage.person.restart();
     stage.feed(Input::Started);
     stage.feed(Input::Tor { works: false });
@@ -128,7 +128,7 @@ fn accepted_contacts_alone_may_open_our_onion_service() {
     let (link, _) = stage.link(&stranger, Role::Responder);
     stage.frame(link, crate::puppet::as_frame(&stranger.card_with_onion(START_MS, onion(3))));
     assert_eq!(stage.person.access.take(), None, "a stranger's card changes nothing");
-    // Another key takes the place of the old one.
+    // A new key replaces the old one.
     import(&mut stage, &alice, START_MS + 1, onion(4));
     assert_eq!(stage.person.access.take(), keys(&[2, 4]));
     let (over_tor, _) = stage.link_over_tor(&alice, Role::Responder);
@@ -189,7 +189,7 @@ fn contacts_are_dialled_by_their_newest_card_while_they_are_not_linked() {
     stage.send_text(&alice, "over the link");
     pass(&mut stage, HOUR);
     assert!(dialled(&mut stage).is_empty(), "linked");
-    // The link is made anew by whoever had dialled.
+    // The original initiator re-establishes the link.
     stage.feed(Input::LinkDown { link });
     assert_eq!(dialled(&mut stage), [contact]);
 }
@@ -201,13 +201,13 @@ fn a_message_that_waits_has_its_recipient_dialled() {
     let mut stage = at_rest(&puppet);
     stage.send_text(&puppet, "are you there?");
     assert_eq!(dialled(&mut stage), [contact], "at once");
-    // Again and again, at most an hour apart, and for as long as it waits.
+    // Dials repeat at most an hour apart for as long as the message is pending.
     for _ in 0..20 {
         ended(&mut stage, &puppet);
         pass(&mut stage, HOUR);
         assert_eq!(dialled(&mut stage).len(), 1);
     }
-    // Tor was away, and so were all whom it leads to.
+    // While Tor is down, no onion service is reachable.
     ended(&mut stage, &puppet);
     stage.feed(Input::Tor { works: false });
     pass(&mut stage, 2 * HOUR);
@@ -248,7 +248,7 @@ fn a_message_without_a_key_has_its_recipient_dialled_for_one() {
     let puppet = Puppet::new(1);
     let contact = puppet.identity.public();
     let mut stage = at_rest(&puppet);
-    // Their sealing key has ended.
+    // Their sealing key has expired.
     for _ in 0..29 {
         pass(&mut stage, 24 * HOUR);
     }

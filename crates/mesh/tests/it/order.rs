@@ -1,5 +1,5 @@
-//! spec/gossip.md section 1: what goes out together with what is stored, and
-//! what happens when storing fails.
+//! spec/gossip.md section 1: outputs are committed together with the writes they depend on, and a
+//! failed commit loses nothing.
 
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{
@@ -11,8 +11,8 @@ use tortalk_wire::{AckResult, Frame};
 use crate::person::START_MS;
 use crate::puppet::{Puppet, Stage, ack, frames, handed, msg};
 
-/// What the machine answers to one input, applied to the store but for nothing
-/// else: the driver's commit would follow.
+/// Handles one input and applies its writes without performing any other output. The driver's
+/// commit would follow.
 fn ready_of(stage: &mut Stage, input: Input) -> Ready {
     stage.person.store.begin().expect("a transaction");
     let ready = stage.person.mesh.handle(input, stage.now, &stage.person.store).expect("readable");
@@ -35,7 +35,7 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
     let mut puppet = Puppet::new(1);
     let (mut stage, link) = Stage::with_contact(&puppet);
 
-    // A text: answer, state and first sending with the message and its envelope.
+    // A text: the answer, state and first handover come with the message and envelope writes.
     let send = Command::SendText { to: puppet.identity.public(), text: "hello".into() };
     let ready = ready_of(&mut stage, Input::Command(RequestId(900), send));
     let wrote = |ready: &Ready, wanted: fn(&Write) -> bool| ready.writes.iter().any(wanted);
@@ -48,7 +48,7 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
     assert!(matches!(ready.events[..], [Event::StateChanged { .. }]));
     assert!(handed(&settled(&mut stage).links).is_empty());
 
-    // An acknowledgement: the state with its evidence.
+    // An acknowledgement: the state comes with its evidence.
     let ready =
         ready_of(&mut stage, Input::Frame { link, frame: ack(envelope_id, AckResult::Stored) });
     assert!(wrote(&ready, |write| matches!(write, Write::AddEvidence { .. })));
@@ -56,7 +56,7 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
     let handed_to = DeliveryState::Handed { peers: 1 };
     assert!(matches!(ready.events[..], [Event::StateChanged { state, .. }] if state == handed_to));
 
-    // A message for us: acknowledgement and showing with the message.
+    // An incoming message: the acknowledgement and event come with the message write.
     let text = puppet.text(&stage.person, "hi");
     let envelope = puppet.seal(&stage.person, &text);
     let ready = ready_of(&mut stage, Input::Frame { link, frame: msg(&envelope) });
@@ -65,13 +65,13 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
     assert!(matches!(ready.events[..], [Event::Received(_)]));
     assert!(matches!(ready.links[..], [LinkAction::Send(_, Frame::Ack(_))]));
 
-    // Its receipt: with the note that it was made.
+    // Its receipt comes with the record that it was created.
     let ready = settled(&mut stage);
     assert_eq!(handed(&ready.links).len(), 1);
     assert!(wrote(&ready, |write| matches!(write, Write::ReceiptMade { .. })));
     assert!(wrote(&ready, |write| matches!(write, Write::PutEnvelope(_))));
 
-    // A receipt for us: the state with the proof.
+    // An incoming receipt: the state comes with the proof.
     let stored = stage.person.store.outgoing(&message_id).expect("readable").expect("ours");
     let signed_hash = tortalk_model::SignedHash::from_bytes(tortalk_model::hash::labelled(
         tortalk_model::hash::label::SIGNED_HASH,
@@ -86,8 +86,8 @@ fn what_goes_out_comes_together_with_what_it_stands_on() {
     assert!(matches!(ready.events[..], [Event::StateChanged { state, .. }] if state == delivered));
 }
 
-/// Everything of a batch is made ready and then the disk fails: nothing of it
-/// leaves, the transaction is taken back, the machine is built anew.
+/// Handles a batch and then simulates a disk failure: no output is performed, the transaction is
+/// rolled back and the state machine is rebuilt.
 fn fail(stage: &mut Stage, inputs: Vec<Input>) -> Ready {
     stage.person.store.begin().expect("a transaction");
     let mut all = Ready::default();
@@ -138,7 +138,7 @@ fn after_a_failed_commit_everything_goes_on_from_the_store() {
     assert!(stage.person.mesh.contact(&other.identity.public()).is_none());
     assert!(stage.person.mesh.nearby().is_empty(), "the links ended with the machine");
 
-    // The peer got no answer and hands over again; what waited for us goes again.
+    // The peer got no answer and resends, and our pending envelopes are resent too.
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
     stage.frame(link, puppet.hello());
@@ -154,7 +154,7 @@ fn after_a_failed_commit_everything_goes_on_from_the_store() {
     let card = stage.person.mesh.own_contact_card().expect("cards");
     assert_eq!((card.name(), card.seq()), ("alice", START_MS));
 
-    // The chain has no gap: the number of the text that never was is free.
+    // The chain has no gap, because the rolled-back text's counter is reused.
     let next = handed(&stage.send_text(&puppet, "after"));
     let opened = tortalk_seal::open(
         &tortalk_model::Envelope::parse(next[0].0.envelope.to_vec()).expect("ours"),

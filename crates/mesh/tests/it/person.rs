@@ -1,4 +1,4 @@
-//! One node: keys, machine and store, driven as a driver has to drive them.
+//! A test node: keys, state machine and store, driven according to the driver contract.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use crate::claims;
 
 pub(crate) const WEEK_MS: u64 = 7 * 24 * 3_600_000;
 const WEEK: Duration = SEALING_KEY_ROTATION;
-/// Where the virtual wall clocks start.
+/// Initial time of the virtual wall clocks.
 pub(crate) const START_MS: u64 = 1_800_000_000_000;
 
 pub(crate) struct Person {
@@ -35,19 +35,19 @@ pub(crate) struct Person {
     pub(crate) events: Vec<Event>,
     pub(crate) dials: Vec<Dial>,
     pub(crate) onion_dials: Vec<OnionDial>,
-    /// Who may open the onion service, as it was said last.
+    /// The last emitted access list of the onion service.
     pub(crate) access: Option<Access>,
-    /// Who may recognise this person, where that was told and not taken by the test yet.
+    /// The last emitted acquaintances, until the test takes them.
     pub(crate) acquaintances: Option<Arc<Acquaintances>>,
-    /// What is to be done with relays and was not fetched by the test yet.
+    /// Relay actions that the test has not taken yet.
     pub(crate) relay_actions: Vec<RelayAction>,
     pub(crate) beacons: u32,
-    /// This person's wall clock minus the world's, in milliseconds.
+    /// This node's wall clock minus the world's, in milliseconds.
     pub(crate) clock_offset_ms: i64,
     pub(crate) config: MeshConfig,
-    /// The computer is off: no time goes by for it.
+    /// True if the host is switched off and gets no ticks.
     pub(crate) away: bool,
-    /// The disk fails at the next commit.
+    /// True to fail the next commit.
     pub(crate) fails_next: bool,
     key: ProfileKey,
     seed: u64,
@@ -62,7 +62,7 @@ impl Person {
         Self::with_visibility(name, seed, Visibility::Everyone)
     }
 
-    /// Somebody whose clock is off by this much, and was when the keys were made.
+    /// Creates a node whose clock is off by this much, and was when its keys were generated.
     pub(crate) fn with_clock(name: &str, seed: u64, clock_offset_ms: i64) -> Self {
         let made = START_MS.saturating_add_signed(clock_offset_ms) - 3_600_000;
         let person = Self::made_at(name, seed, Visibility::Everyone, made);
@@ -151,21 +151,20 @@ impl Person {
         self.mesh = machine(&self.keyring, &self.config, self.seed, 99, &self.store);
     }
 
-    /// Other relays in the settings, before a start.
+    /// Configures different relays. Call before a start.
     pub(crate) fn set_relays(&mut self, relays: Vec<RelayAddress>) {
         self.config.relays = relays;
         self.rebuild();
     }
 
-    /// The process starts with another sealing key alone, as when the seeds were
-    /// erased.
+    /// Restarts with only a new sealing key, as if the seeds had been erased.
     pub(crate) fn forget_sealing_keys(&mut self) {
         self.rekey(|keys, random| {
             keys.sealing[0].secret = SealingSecret::from_seed(random.bytes());
         });
     }
 
-    /// The process starts with other keys.
+    /// Restarts with different keys.
     pub(crate) fn rekey(&mut self, change: impl FnOnce(&mut Keyring, &mut Seeded)) {
         let mut keys = self.keyring_copy();
         change(&mut keys, &mut Seeded::new(self.seed ^ 5 << 40 ^ self.starts << 8));
@@ -173,7 +172,7 @@ impl Person {
         self.restart();
     }
 
-    /// The running process gets other keys.
+    /// Changes the keys of the running node and returns the input that reports it.
     pub(crate) fn rotated(&mut self, change: impl FnOnce(&mut Keyring, &mut Seeded)) -> Input {
         let mut keys = self.keyring_copy();
         change(&mut keys, &mut Seeded::new(self.seed ^ 6 << 40 ^ self.requests << 8));
@@ -204,34 +203,34 @@ impl Person {
         }
     }
 
-    /// The machine is thrown away and built anew from the open store.
+    /// Rebuilds the state machine from the open store.
     pub(crate) fn rebuild(&mut self) {
         self.starts += 1;
         self.ledger = claims::Ledger::default();
         self.mesh = machine(&self.keyring, &self.config, self.seed, self.starts, &self.store);
     }
 
-    /// Ends the process and starts it again: machine and store come from disk.
+    /// Simulates a process restart, reloading the state machine and store from disk.
     pub(crate) fn restart(&mut self) {
         self.starts += 1;
-        // The store of the one that ends is open still, and no other gets it.
+        // The old store is still open and locked, so use a copy.
         let dir = self.copied();
         let path = dir.path().join("store.sqlite");
         let entropy = Box::new(Seeded::new(self.seed ^ self.starts << 48));
         self.store = Store::open(&path, self.key.clone(), entropy).expect("its own store");
         self.dir = dir;
         self.ledger = claims::Ledger::default();
-        // Each start is an instance of its own.
+        // Each start gets a new instance id.
         self.instance_id =
             InstanceId::from_bytes(Seeded::new(self.seed ^ self.starts << 24).bytes());
         self.config.instance_id = self.instance_id;
         self.mesh = machine(&self.keyring, &self.config, self.seed, self.starts, &self.store);
     }
 
-    /// What lies on the disk now.
+    /// Returns a copy of the store's current files.
     pub(crate) fn copied(&self) -> TempDir {
         let copy = tortalk_testkit::folder_in_memory();
-        // What was committed is in these two.
+        // These two files hold everything that was committed.
         for name in ["store.sqlite", "store.sqlite-wal"] {
             let from = self.dir.path().join(name);
             if from.exists() {
@@ -241,8 +240,8 @@ impl Person {
         copy
     }
 
-    /// The process starts with a copy in the store's place, and knows that it is one.
-    /// Seeds are in no backup.
+    /// Restarts from a backup of the store and returns the input that reports it. Backups contain
+    /// no seeds.
     pub(crate) fn put_back(&mut self, copy: TempDir, now: Now) -> Input {
         self.dir = copy;
         self.rekey(|keys, random| keys.sealing = vec![new_key(now, random)]);
@@ -253,8 +252,8 @@ impl Person {
         Input::Copied(Arc::clone(&self.keyring))
     }
 
-    /// Another computer with what a backup has: identity, mailboxes and contacts, as
-    /// they were then; no seeds, no history.
+    /// Reinstalls on a new host from a backup with the identity, mailboxes and `contacts`, but no
+    /// seeds or history.
     pub(crate) fn reinstall(&mut self, contacts: &[Contact], now: Now) {
         self.starts += 1;
         let dir = tortalk_testkit::folder_in_memory();
@@ -276,15 +275,14 @@ impl Person {
         });
     }
 
-    /// Whether there is a key to be made, or a seed to be erased, by the schedule of
-    /// a profile.
+    /// Returns true if a profile's schedule would now generate a key or erase a seed.
     pub(crate) fn keys_are_due(&self, now: Now) -> bool {
         let keys = &self.keyring.sealing;
         keys.last().is_none_or(|newest| now.wall >= newest.not_before.saturating_add(WEEK))
             || keys.iter().any(|key| is_erased(key, now))
     }
 
-    /// What a profile does then.
+    /// Returns the key maintenance that a profile performs at `now`.
     pub(crate) fn tend_keys(now: Now) -> impl Fn(&mut Keyring, &mut Seeded) {
         move |keys, random| {
             let newest = keys.sealing.last();
@@ -295,15 +293,14 @@ impl Person {
         }
     }
 
-    /// The disk forgets an envelope, as that of a liar does.
+    /// Deletes an envelope from the store, as a malicious carrier would.
     pub(crate) fn forget_envelope(&mut self, id: &EnvelopeId) {
         self.store.begin().expect("a transaction");
         self.store.apply(&[Write::DropEnvelope(*id)]).expect("a writable store");
         self.store.commit().expect("a commit");
     }
 
-    /// Deals with a batch of inputs in one transaction, and returns what is to be
-    /// done to links after the commit.
+    /// Handles a batch of inputs in one transaction and returns the link actions and answers.
     pub(crate) fn step(&mut self, inputs: Vec<Input>, now: Now) -> (Vec<LinkAction>, Vec<Answer>) {
         let wall = UnixMillis(now.wall.0.saturating_add_signed(self.clock_offset_ms));
         let now = Now { wall, ..now };
@@ -323,7 +320,7 @@ impl Person {
         self.ledger.hold(&ready, &self.store, now.mono);
         all.merge(ready);
         if core::mem::take(&mut self.fails_next) {
-            // Nothing leaves, and what was made ready goes with the machine.
+            // No output is performed; it is discarded with the state machine.
             self.store.rollback().expect("taken back");
             self.rebuild();
             return (Vec::new(), Vec::new());
@@ -339,7 +336,7 @@ impl Person {
         (all.links, all.answers)
     }
 
-    /// A command and its outcome, with what it does to links.
+    /// Runs a command and returns its outcome and link actions.
     pub(crate) fn command(
         &mut self,
         command: Command,
@@ -353,7 +350,7 @@ impl Person {
         (answer.outcome, links)
     }
 
-    /// Several commands in one transaction, and their outcomes in order.
+    /// Runs several commands in one transaction and returns their outcomes in order.
     pub(crate) fn commands(
         &mut self,
         commands: Vec<Command>,
@@ -364,7 +361,7 @@ impl Person {
         (answers.into_iter().map(|answer| answer.outcome.expect("it can be done")).collect(), links)
     }
 
-    /// The texts received so far, as events told them.
+    /// Returns the texts received so far, according to the events.
     pub(crate) fn received(&self) -> Vec<String> {
         let texts = self.events.iter().filter_map(|event| match event {
             Event::Received(message) => match &message.body {
@@ -382,7 +379,7 @@ impl Person {
     }
 }
 
-/// A sealing key for the next four weeks.
+/// Returns a sealing key valid for the next four weeks.
 fn new_key(now: Now, random: &mut Seeded) -> SealingKey {
     SealingKey {
         secret: SealingSecret::from_seed(random.bytes()),

@@ -1,5 +1,5 @@
-//! A peer without a machine: it has keys, says what the test wants, and shows
-//! what it is answered.
+//! The puppet, a scripted peer without a state machine. It has keys, sends what the test tells it
+//! to, and exposes the responses.
 
 use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
@@ -28,14 +28,14 @@ use tortalk_wire::{
 
 use crate::person::{Person, START_MS, WEEK_MS};
 
-/// The person under test with one puppet at the other end.
+/// The node under test, driven against puppet peers.
 pub(crate) struct Stage {
     pub(crate) person: Person,
     pub(crate) now: Now,
     pub(crate) next_link: u64,
 }
 
-/// Keys of somebody who is played by the test.
+/// The keys of a peer played by the test.
 pub(crate) struct Puppet {
     pub(crate) identity: IdentitySecret,
     pub(crate) intro: MailboxSecret,
@@ -44,7 +44,7 @@ pub(crate) struct Puppet {
     pub(crate) instance_id: InstanceId,
     pub(crate) device_id: DeviceId,
     pub(crate) store_id: StoreId,
-    /// When its sealing key becomes valid, in its own clock; for four weeks.
+    /// Start of its sealing key's four-week validity, by its own clock.
     pub(crate) not_before: UnixMillis,
     random: Seeded,
 }
@@ -73,7 +73,7 @@ impl Stage {
         self.feed(Input::Tick)
     }
 
-    /// The puppet is linked from now on; what the person does about it.
+    /// Links the puppet and returns the node's actions.
     pub(crate) fn link(&mut self, puppet: &Puppet, role: Role) -> (LinkId, Vec<LinkAction>) {
         self.link_with_hash(puppet, role, HASH)
     }
@@ -88,13 +88,13 @@ impl Stage {
         self.link_by(puppet, role, handshake_hash, Way::Address(address))
     }
 
-    /// A puppet at this address is linked.
+    /// Links a puppet from this address.
     pub(crate) fn link_from(&mut self, puppet: &Puppet, address: IpAddr) -> LinkId {
         let way = Way::Address(SocketAddr::new(address, 45454));
         self.link_by(puppet, Role::Responder, HASH, way).0
     }
 
-    /// The puppet is linked over Tor.
+    /// Links the puppet over Tor.
     pub(crate) fn link_over_tor(
         &mut self,
         puppet: &Puppet,
@@ -134,7 +134,8 @@ impl Stage {
         actions
     }
 
-    /// A contact who is linked, has shown everything and has pulled.
+    /// Returns a node with the puppet as a linked contact that has completed the opening exchange
+    /// and pulled.
     pub(crate) fn with_contact(puppet: &Puppet) -> (Self, LinkId) {
         let mut stage = Self::new();
         stage.add(puppet);
@@ -142,7 +143,7 @@ impl Stage {
         (stage, link)
     }
 
-    /// Links a puppet and says everything that comes first.
+    /// Links a puppet and sends all opening frames.
     pub(crate) fn introduce(&mut self, puppet: &Puppet) -> LinkId {
         let (link, _) = self.link(puppet, Role::Responder);
         self.frame(link, puppet.proofs(Role::Initiator));
@@ -222,7 +223,7 @@ impl Puppet {
         self.card_of(seq, Some(Vec::new()), Some(onion))
     }
 
-    /// A card for contacts if it names relays, and be it none.
+    /// Builds a contact card if a relay list is given, even an empty one.
     fn card_of(
         &self,
         seq: u64,
@@ -263,7 +264,7 @@ impl Puppet {
         as_frame(&self.card(seq, true))
     }
 
-    /// A text of this puppet, sealed to the person under test.
+    /// Returns a signed text from this puppet to the node under test.
     pub(crate) fn text(&mut self, to: &Person, text: &str) -> SignedMessage {
         self.message(to.identity(), Body::Text(text.to_owned()))
     }
@@ -307,21 +308,21 @@ impl Puppet {
         seal(message, &recipient, expires_at, &mut self.random).expect("a good key").envelope
     }
 
-    /// What an envelope for this puppet says.
+    /// Opens an envelope addressed to this puppet and returns its body.
     pub(crate) fn open(&self, msg: &Msg) -> Body {
         let envelope = Envelope::parse(msg.envelope.to_vec()).expect("an envelope");
         let opened = open(&envelope, &self.sealing, &self.identity.public());
         opened.expect("for the puppet").body().clone()
     }
 
-    /// A request to be a contact, with the puppet's contact card.
+    /// Returns a contact request with the puppet's contact card.
     pub(crate) fn request(&mut self, to: &Person, text: &str, sent_at: u64) -> SignedMessage {
         let card = self.card(START_MS, true).into_bytes();
         let body = Body::ContactRequest { card, text: text.to_owned() };
         self.message_at(to.identity(), body, UnixMillis(sent_at))
     }
 
-    /// Sealed for the mailbox that everybody may write to.
+    /// Seals a message for the intro mailbox.
     pub(crate) fn seal_for_intro(&mut self, to: &Person, message: &SignedMessage) -> Envelope {
         let mailbox = to.keyring.intro_mailbox.public();
         let recipient = Recipient { mailbox, key: to.keyring.sealing[0].secret.public() };
@@ -359,7 +360,7 @@ pub(crate) fn frames(actions: &[LinkAction]) -> impl Iterator<Item = &Frame> {
     })
 }
 
-/// The envelopes handed over among these actions.
+/// Returns the envelopes handed over by these actions.
 pub(crate) fn handed(actions: &[LinkAction]) -> Vec<(Msg, EnvelopeId)> {
     let msgs = frames(actions).filter_map(|frame| match frame {
         Frame::Msg(msg) => Some((msg.clone(), Envelope::id_of(msg.envelope.as_slice()))),

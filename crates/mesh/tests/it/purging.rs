@@ -1,4 +1,4 @@
-//! spec/carrying.md section 6: forgetting what has arrived.
+//! spec/carrying.md section 6: purging delivered envelopes.
 
 use core::time::Duration;
 
@@ -18,7 +18,7 @@ pub(crate) fn purge(keys: &[PurgeKey]) -> Frame {
     Frame::Purge(PurgeKeys::new(keys.to_vec()).expect("1 to 256"))
 }
 
-/// The purge keys sent on a link.
+/// Returns the purge keys sent on a link.
 fn purged(actions: &[LinkAction], link: LinkId) -> Vec<PurgeKey> {
     let on_link = actions.iter().filter_map(|action| match action {
         LinkAction::Send(id, Frame::Purge(keys)) if *id == link => Some(keys.as_slice().to_vec()),
@@ -40,7 +40,7 @@ fn a_purge_goes_back_over_the_carriers() {
     meet(&mut world, 0, 1);
     meet(&mut world, 1, 2);
     assert_eq!((carried(&world, 1), carried(&world, 2)), (1, 1));
-    // All at once now: the purge runs back as far as there are links.
+    // With all links up, the purge propagates back along the whole path.
     world.connect(1, 2);
     world.run();
     world.connect(2, 3);
@@ -67,7 +67,7 @@ fn who_was_away_is_told_on_the_next_link() {
     let id = world.send(0, 2, "two ways");
     meet(&mut world, 0, 1);
     assert_eq!(carried(&world, 1), 1);
-    // The message arrives by a link of its own while carol is away.
+    // The message arrives over a direct link while Carol is offline.
     meet(&mut world, 0, 2);
     assert_eq!(world.state(0, &id), DeliveryState::Delivered);
     world.restart(0);

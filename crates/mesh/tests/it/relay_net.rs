@@ -1,5 +1,5 @@
-//! Relays in memory, beside the world's links: they keep mailboxes and sign with
-//! real keys, and can be told to fail or to lie.
+//! In-memory relays for the test world. They host mailboxes, sign with real keys, and can be made
+//! to fail or misbehave.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,25 +21,25 @@ use tortalk_model::{EnvelopeId, Epoch, KeyId, MailboxKey, Now, PurgeKey, RelayKe
 use crate::person::Person;
 use crate::world::World;
 
-/// Rounds without an end are a bug of the machine.
+/// Exceeding this many rounds indicates a livelock in the state machine.
 const ROUNDS_MAX: usize = 2_000;
 
 /// The world with relays.
 pub(crate) struct Net {
     pub(crate) world: World,
     pub(crate) relays: Vec<FakeRelay>,
-    /// Who is connected with which relay, and the streams open there.
+    /// Connections by user and relay, with their open streams.
     connections: BTreeMap<(usize, RelayKey), Connection>,
-    /// Sequences of envelopes that no owner has to have durable.
+    /// Envelopes that an owner may acknowledge without storing them.
     pub(crate) junk: BTreeSet<EnvelopeId>,
-    /// Keys are made and erased as a profile does it.
+    /// True to rotate and erase keys as a real profile does.
     pub(crate) keys_are_tended: bool,
 }
 
 #[derive(Default)]
 struct Connection {
     up: bool,
-    /// It goes to an address at which the relay is not.
+    /// True if it goes to a wrong address for the relay.
     misled: bool,
     streams: BTreeMap<MailboxKey, Stream>,
 }
@@ -51,28 +51,28 @@ struct Stream {
     sent: u64,
 }
 
-/// What a relay does instead of its duty.
+/// Failures and misbehaviour to inject into a relay.
 #[derive(Default)]
 pub(crate) struct Manners {
-    /// Nobody answers.
+    /// The relay does not answer.
     pub(crate) unreachable: bool,
-    /// Whoever answers has another key.
+    /// The server has a different key.
     pub(crate) other_key: bool,
-    /// Every envelope is refused so.
+    /// Every envelope is rejected with this reason and retry hint.
     pub(crate) refuses: Option<(DepositRefusal, u32)>,
-    /// Envelopes are stored and nothing is said.
+    /// Envelopes are stored without a response.
     pub(crate) silent: bool,
-    /// Storage receipts are signed with a key that is not the relay's.
+    /// Storage receipts are signed with the wrong key.
     pub(crate) forges: bool,
-    /// Each envelope is sent twice, and the second time under a smaller number.
+    /// Each envelope is sent twice, the second time with a lower sequence.
     pub(crate) repeats: bool,
-    /// Acknowledgements get lost.
+    /// Acknowledgements are lost.
     pub(crate) deaf: bool,
-    /// What `PutCard` is answered.
+    /// `PutCard` is answered as outdated, with this sequence.
     pub(crate) says_old: Option<u64>,
-    /// Everybody reaches it through Tor.
+    /// All clients connect over Tor.
     pub(crate) through_tor: bool,
-    /// Everybody dials this and not its address.
+    /// Clients dial this instead of the relay's address.
     pub(crate) dialled: Option<Authority>,
 }
 
@@ -80,17 +80,17 @@ pub(crate) struct FakeRelay {
     pub(crate) secret: RelaySecret,
     pub(crate) address: RelayAddress,
     pub(crate) clock_offset_ms: i64,
-    /// How many databases it had before this one.
+    /// Number of times the database was reset.
     pub(crate) life: u8,
     pub(crate) manners: Manners,
     pub(crate) mailboxes: BTreeMap<MailboxKey, Mailbox>,
-    /// Everything that was ever left, by whom, with whether it was stamped.
+    /// All deposits so far: depositor, envelope and whether it was stamped.
     pub(crate) left: Vec<(usize, EnvelopeId, bool)>,
-    /// The mailbox and the key that each of these names.
+    /// The mailbox and key id of each deposit.
     pub(crate) named: Vec<(MailboxKey, KeyId)>,
     pub(crate) proofs: Vec<PullProof>,
     pub(crate) purged: Vec<PurgeKey>,
-    /// How many calls that took.
+    /// Number of purge calls.
     pub(crate) purges: usize,
     pub(crate) cards_asked: Vec<MailboxKey>,
     pub(crate) acks: Vec<u64>,
@@ -178,7 +178,7 @@ impl FakeRelay {
         Answer::Stored
     }
 
-    /// Puts bytes into a mailbox without anybody having left them.
+    /// Inserts bytes directly into a mailbox, bypassing deposit.
     pub(crate) fn plant(&mut self, mailbox: MailboxKey, bytes: Vec<u8>) -> u64 {
         let mailbox = self.mailboxes.entry(mailbox).or_default();
         mailbox.next_seq += 1;
@@ -198,7 +198,7 @@ enum Answer {
 }
 
 impl Net {
-    /// People with these relays in their settings, by number; nobody knows anybody.
+    /// Creates users with the given relay indices in their settings and no contacts.
     pub(crate) fn new(people: &[(&str, &[usize])], relays: u8) -> Self {
         let relays: Vec<FakeRelay> = (0..relays).map(FakeRelay::new).collect();
         let made = people.iter().zip(1..).map(|((name, own), seed)| {
@@ -215,14 +215,14 @@ impl Net {
         net
     }
 
-    /// Alice and Bob, who have each other's cards and are never linked.
+    /// Creates Alice and Bob, who have each other's cards and are never linked.
     pub(crate) fn pair(own: [&[usize]; 2], relays: u8) -> Self {
         let mut net = Self::new(&[("alice", own[0]), ("bob", own[1])], relays);
         net.introduce(0, 1);
         net
     }
 
-    /// Two people exchange their contact cards as files.
+    /// Makes two users import each other's contact cards.
     pub(crate) fn introduce(&mut self, a: usize, b: usize) {
         for (me, other) in [(a, b), (b, a)] {
             let card = self.world.people[other].mesh.own_contact_card().expect("a card");
@@ -237,7 +237,7 @@ impl Net {
         self.relays.iter_mut().find(|relay| relay.key() == key)
     }
 
-    /// Lets everything happen that happens without time going by.
+    /// Runs until quiescent, without advancing time.
     pub(crate) fn run(&mut self) {
         for _ in 0..ROUNDS_MAX {
             self.world.run();
@@ -268,7 +268,7 @@ impl Net {
         panic!("the relays do not come to rest");
     }
 
-    /// Lets time go by, in steps of the world's pace.
+    /// Advances time in steps of the world's pace.
     pub(crate) fn advance(&mut self, duration: Duration) {
         let until = self.world.now.mono + duration;
         while self.world.now.mono < until {
@@ -280,7 +280,7 @@ impl Net {
         }
     }
 
-    /// What relays say, in one transaction.
+    /// Feeds relay inputs to a user in one transaction.
     pub(crate) fn feed(&mut self, person: usize, inputs: Vec<RelayInput>) {
         if inputs.is_empty() {
             return;
@@ -288,12 +288,12 @@ impl Net {
         let fails = self.world.people[person].fails_next;
         self.world.feed(person, inputs.into_iter().map(Input::Relay).collect());
         if fails {
-            // The driver ends every connection and starts the machine anew.
+            // The driver closes all connections and rebuilds the state machine.
             self.connections.retain(|(who, _), _| *who != person);
         }
     }
 
-    /// A person's process ends and starts again.
+    /// Restarts a user's process.
     pub(crate) fn restart(&mut self, person: usize) {
         self.connections.retain(|(who, _), _| *who != person);
         self.world.people[person].relay_actions.clear();
@@ -301,7 +301,7 @@ impl Net {
         self.run();
     }
 
-    /// A person's process ends, and a copy takes the place of the profile.
+    /// Stops a user's process and restores the profile from a copy.
     pub(crate) fn put_back(&mut self, person: usize, copy: TempDir) {
         self.connections.retain(|(who, _), _| *who != person);
         self.world.people[person].relay_actions.clear();
@@ -309,7 +309,7 @@ impl Net {
         self.run();
     }
 
-    /// A person's computer is switched off.
+    /// Switches a user's host off.
     pub(crate) fn leave(&mut self, person: usize) {
         self.run();
         self.connections.retain(|(who, _), _| *who != person);
@@ -317,7 +317,7 @@ impl Net {
         self.world.people[person].away = true;
     }
 
-    /// It is switched on again.
+    /// Switches a user's host on again.
     pub(crate) fn come_back(&mut self, person: usize) {
         let now = self.world.now;
         let someone = &mut self.world.people[person];
@@ -328,7 +328,7 @@ impl Net {
         self.restart(person);
     }
 
-    /// Relays forget what has expired.
+    /// Makes the relays delete expired envelopes.
     fn expire(&mut self) {
         for relay in &mut self.relays {
             let now = relay.now(self.world.now);
@@ -341,7 +341,7 @@ impl Net {
         }
     }
 
-    /// Keys are renewed every week where that was begun.
+    /// Rotates keys weekly, if enabled.
     fn tend_keys(&mut self) {
         let now = self.world.now;
         for person in 0..self.world.people.len() {
@@ -353,7 +353,7 @@ impl Net {
         }
     }
 
-    /// A relay's connections break; it may be back at once, or not.
+    /// Breaks a relay's connections. It may or may not be reachable again at once.
     pub(crate) fn break_connections(&mut self, relay: usize) {
         let key = self.relays[relay].key();
         let with = self.connections.iter().filter(|((_, other), c)| *other == key && c.up);
@@ -366,7 +366,7 @@ impl Net {
         self.run();
     }
 
-    /// What the driver does by itself: it tries again.
+    /// Retries failed connections, as the driver would.
     pub(crate) fn connect_again(&mut self) {
         let down = self.connections.iter().filter(|(_, connection)| !connection.up);
         let down: Vec<(usize, RelayKey)> = down.map(|(which, _)| *which).collect();
@@ -546,7 +546,7 @@ impl Net {
         Some(RelayInput::PullOpened { relay: key, mailbox, registered_until })
     }
 
-    /// Holds the owner to RLY-40: what it acknowledges is on its disk.
+    /// Checks RLY-40: everything the owner acknowledges must be on its disk.
     fn acknowledge(&mut self, person: usize, key: RelayKey, mailbox: MailboxKey, up_to: u64) {
         let Some(connection) = self.connections.get_mut(&(person, key)) else { return };
         let Some(stream) = connection.streams.get(&mailbox) else { return };
@@ -568,7 +568,7 @@ impl Net {
         known.queue.retain(|seq, _| *seq > up_to);
     }
 
-    /// What is sent on a person's open streams.
+    /// Returns the envelopes to send on a user's open streams.
     fn live(&mut self, person: usize) -> Vec<RelayInput> {
         let mut inputs = Vec::new();
         for ((who, key), connection) in &mut self.connections {
@@ -599,14 +599,14 @@ impl Net {
         inputs
     }
 
-    /// A relay begins with an empty database.
+    /// Resets a relay's database.
     pub(crate) fn empty(&mut self, relay: usize) {
         self.relays[relay].mailboxes.clear();
         self.relays[relay].life += 1;
         self.break_connections(relay);
     }
 
-    /// Ends a person's stream.
+    /// Ends a user's stream.
     pub(crate) fn end_stream(
         &mut self,
         person: usize,

@@ -1,4 +1,4 @@
-//! spec/relaying.md: own relays, fetching, leaving envelopes, states.
+//! spec/relaying.md: own relays, pulling, deposits and delivery states.
 
 use core::time::Duration;
 
@@ -37,7 +37,7 @@ fn people_who_are_never_linked_talk_through_one_relay() {
         });
         assert_eq!(proof.deposit_key.is_some(), for_contacts, "strangers have no stamps");
     }
-    // Bob is away.
+    // Bob is offline.
     let relay = net.relays[0].key();
     net.relays[0].manners.deaf = true;
     net.restart(1);
@@ -76,7 +76,7 @@ fn people_who_are_never_linked_talk_through_one_relay() {
 // req: RLY-40
 #[test]
 fn an_owner_who_dies_before_acknowledging_gets_it_again_and_shows_it_once() {
-    // Alice has no relay, so no receipt makes her purge anything.
+    // Alice has no relay, so she gets no receipt and purges nothing.
     let mut net = Net::pair([&[], &[0]], 1);
     net.relays[0].manners.deaf = true;
     net.world.send(0, 1, "once");
@@ -99,7 +99,7 @@ fn what_the_disk_did_not_take_is_not_acknowledged() {
     net.world.send(0, 1, "not lost");
     net.run();
     let acks = net.relays[0].acks.len();
-    // Bob's disk fails at whatever comes first, and again, until it is the text.
+    // Bob's commit fails on each input in turn, until it is the text.
     for _ in 0..4 {
         net.world.people[1].fails_next = true;
         net.connect_again();
@@ -124,7 +124,7 @@ fn nothing_is_left_at_a_relay_while_the_recipient_is_linked_and_answers() {
     assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
     net.advance(120 * SECOND);
     assert!(net.relays[0].left.is_empty(), "neither the text nor its receipt");
-    // Now the link is dead and nobody knows.
+    // The link dies silently.
     net.world.silence(cable);
     let id = net.world.send(0, 1, "into the void");
     net.run();
@@ -153,9 +153,9 @@ fn the_second_relay_has_its_turn_after_a_minute() {
     net.advance(SECOND);
     assert_eq!(net.relays[1].left.len(), 1);
     assert_eq!(net.world.people[1].received(), ["one of the two"]);
-    // Bob's receipt cannot come: Alice has no relay.
+    // Bob's receipt cannot arrive, because Alice has no relay.
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    // An hour later it is tried at both.
+    // An hour later it is retried at both relays.
     net.relays[0].manners.unreachable = false;
     net.relays[0].manners.silent = false;
     net.connect_again();
@@ -283,7 +283,7 @@ fn refused_for_expiry(offset: i64) {
     };
     assert!(net.world.people[0].events.iter().any(told));
     assert_eq!(net.world.people[1].received(), ["another time"]);
-    // A relay that refuses whatever comes gets no third one.
+    // A relay that rejects everything gets no third envelope.
     let refuses = Some((DepositRefusal::Expiry, 0));
     net.relays[0].manners.refuses = refuses;
     net.relays[0].left.clear();
@@ -353,14 +353,14 @@ fn relays_of_others_are_let_go_of_and_are_not_too_many_at_a_time() {
         net.introduce(0, n);
     }
     assert_eq!(net.connections_of(0), 0, "nothing is wanted anywhere");
-    // Nobody answers, so every connection lasts.
+    // No relay answers, so every connection stays in use.
     for relay in &mut net.relays {
         relay.manners.unreachable = true;
     }
     let ids: Vec<_> = (1..=20).map(|n| net.world.send(0, n, "hello")).collect();
     net.run();
     assert_eq!(net.connections_of(0), 16);
-    // Those that have no place yet would answer.
+    // The relays that have no slot yet would answer.
     for n in 0..20 {
         net.relays[n].manners.unreachable = net.is_connected(0, n);
     }
@@ -396,7 +396,7 @@ fn a_receipt_that_came_another_way_has_the_relay_forget() {
     let id = net.world.send(0, 1, "twice on its way");
     net.run();
     assert_eq!((net.world.state(0, &id), net.relays[0].held()), (DeliveryState::AtRelay, 1));
-    // They meet while Alice is connected to the relay still.
+    // They link while Alice is still connected to the relay.
     net.world.connect(0, 1);
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
@@ -437,7 +437,7 @@ fn a_relay_says_when_it_comes_and_goes() {
     let why = tortalk_mesh::relay::RelayDown::OtherKey;
     let down = |event: &Event| *event == Event::RelayDown { relay, why };
     assert!(net.world.people[0].events.iter().any(down));
-    // A stream is proved once, whatever the relay asks.
+    // A stream is proved only once, however often the relay challenges.
     net.relays[0].manners.other_key = false;
     net.connect_again();
     net.run();
@@ -452,7 +452,7 @@ fn a_relay_says_when_it_comes_and_goes() {
     assert!(net.world.people[0].relay_actions.is_empty());
     net.relays[0].manners.other_key = true;
     net.break_connections(0);
-    // What a relay says that is not connected, or not known, is nothing.
+    // Input from a disconnected or unknown relay is ignored.
     let stranger = tortalk_keys::RelaySecret::from_seed([9; 32]).public();
     for relay in [relay, stranger] {
         let mailbox = net.world.people[0].keyring.intro_mailbox.public();
@@ -473,7 +473,7 @@ fn two_relays_that_agree_correct_a_clock_and_one_does_not() {
     const DAY_MS: i64 = 24 * 3_600_000;
     for (wrong, corrected) in [(vec![0], false), (vec![0, 1], true)] {
         let mut net = Net::pair([&[0, 1, 2], &[3]], 4);
-        // By Alice's clock Bob's key ends in three days; the relays are ten days on.
+        // By Alice's clock Bob's key expires in three days; the relays are ten days ahead.
         net.world.pace = HOUR;
         net.advance(HOUR * 24 * 25);
         for n in wrong {
@@ -505,7 +505,7 @@ fn envelopes_are_left_where_the_newest_card_says_and_nowhere_else() {
     net.advance(120 * SECOND);
     assert_eq!((net.relays[0].left.len(), net.relays[1].left.len()), (1, 1));
     assert_eq!(net.world.people[1].received(), ["to the new one"]);
-    // An hour later the first one, too, is where Bob is.
+    // An hour later the first message also reaches Bob's new relay.
     net.advance(HOUR);
     assert_eq!(net.relays[0].left.len(), 1);
     assert_eq!(net.world.people[1].received(), ["to the new one", "to the old relay"]);
@@ -515,7 +515,7 @@ fn envelopes_are_left_where_the_newest_card_says_and_nowhere_else() {
 #[test]
 fn who_carries_something_leaves_it_at_the_relays_of_a_contact_after_a_minute() {
     let mut net = Net::new(&[("alice", &[]), ("bob", &[0]), ("carol", &[])], 1);
-    // Alice's card of Bob is from before he had a relay.
+    // Alice's card of Bob predates his relay.
     let mut without = Net::new(&[("alice", &[]), ("bob", &[])], 0);
     let old = without.world.people[1].mesh.own_contact_card().expect("a card").as_bytes().to_vec();
     without.run();

@@ -1,4 +1,4 @@
-//! spec/relaying.md, cards in drops: putting ours, reading those of contacts.
+//! spec/relaying.md, card drops: uploading our cards and fetching those of contacts.
 
 use core::time::Duration;
 
@@ -27,7 +27,7 @@ fn own_seq(net: &Net, person: usize) -> u64 {
     net.world.people[person].mesh.own_contact_card().expect("a card").seq()
 }
 
-/// A further key from this day of the world on, for four weeks.
+/// Adds a key that is valid for four weeks from `day`.
 fn key_from(day: u64) -> impl Fn(&mut Keyring, &mut Seeded) {
     move |keys, random| {
         let not_before = START_MS + day * DAY.as_millis() as u64;
@@ -40,7 +40,7 @@ fn key_from(day: u64) -> impl Fn(&mut Keyring, &mut Seeded) {
     }
 }
 
-/// Bob has a new key since day 20, Alice has heard nothing and it is day 22.
+/// Returns the world on day 22. Bob has had a new key since day 20, and Alice does not know it.
 fn after_three_weeks() -> Net {
     let mut net = Net::pair([&[], &[0]], 1);
     net.world.pace = Duration::from_secs(3600);
@@ -77,7 +77,7 @@ fn each_mailbox_has_its_card_in_its_drop_sealed_under_its_read_key() {
     net.world.command(1, Command::SetOwnName { name: "Robert".into() }).expect("a name");
     net.run();
     check(&net);
-    // A mailbox that was retired is fetched, and its drop is not written again.
+    // A retired mailbox is still pulled, but its drop is not updated.
     let old = net.world.people[1].keyring.contact_mailbox.public();
     let changed = net.world.people[1].rotated(|keys, random| {
         let new = MailboxSecret::from_seed(random.bytes());
@@ -160,7 +160,7 @@ fn a_message_that_waits_for_a_key_has_the_drop_read_at_once_and_then_hourly() {
     let mut net = Net::pair([&[], &[0]], 1);
     net.world.pace = Duration::from_secs(3600);
     net.advance(20 * DAY);
-    // Bob's key is as old as Alice thinks; the drop is read in vain.
+    // Bob has no newer key, so the fetches find nothing new.
     net.advance(9 * DAY);
     let reads = net.relays[0].cards_asked.len();
     assert!((24 * 4..24 * 12).contains(&reads), "{reads} reads in eight days");
@@ -199,9 +199,9 @@ fn a_drop_that_is_not_the_contacts_own_is_refused() {
         drop.blob[100] ^= 1;
         drop
     }));
-    // Signed by the mailbox, and with another sequence than its card.
+    // Signed by the mailbox, but with a sequence that differs from the card's.
     assert!(refused(|net, drop| signed(net, drop.seq + 1, drop.blob)));
-    // Signed by the mailbox, and somebody else's card.
+    // Signed by the mailbox, but with another user's card.
     assert!(refused(|net, drop| {
         let bob = &net.world.people[1].keyring;
         let alice = net.world.people[0].mesh.own_contact_card().expect("a card");
@@ -212,7 +212,7 @@ fn a_drop_that_is_not_the_contacts_own_is_refused() {
     }));
 }
 
-/// A drop that Bob's mailbox key signed.
+/// Returns a drop signed by Bob's mailbox key.
 fn signed(net: &Net, seq: u64, blob: Vec<u8>) -> CardDrop {
     let secret = &net.world.people[1].keyring.contact_mailbox;
     let signature = *relay_proof::card_drop::sign(secret, seq, &blob).as_bytes();
@@ -230,7 +230,7 @@ fn when_one_relay_has_a_wrong_card_the_next_is_asked_at_once() {
     net.run();
     let bob = &net.world.people[1].keyring;
     let (mailbox, read_key) = (bob.contact_mailbox.public(), bob.contact_read_key);
-    // Bob's own card, and the one for strangers.
+    // Bob's own card, but the intro card.
     let intro = {
         let intro = bob.intro_mailbox.public();
         let drop = net.relays[0].mailboxes[&intro].card.clone().expect("a card");
@@ -271,7 +271,7 @@ fn a_relay_that_always_has_a_newer_card_is_followed_once_an_hour() {
     assert!(renamed(&mut net, "Ali"));
 }
 
-/// The relays that Alice's card names, and whether it names the mailbox of today.
+/// Returns the number of relays in Alice's card, and whether it lists her current mailbox.
 fn way(net: &Net) -> (usize, bool) {
     let card = net.world.people[0].mesh.own_contact_card().expect("a card");
     let mailbox = net.world.people[0].keyring.contact_mailbox.public();

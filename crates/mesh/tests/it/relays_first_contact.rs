@@ -1,4 +1,4 @@
-//! First contact at a distance: an invite, a relay, and never a link.
+//! Remote first contact, with only an invite and a relay.
 
 use core::time::Duration;
 
@@ -32,7 +32,7 @@ pub(crate) fn ask(net: &mut Net, from: usize, to: usize, text: &str) {
 #[test]
 fn an_invite_a_request_and_an_accept_go_through_relays_alone() {
     let mut net = Net::new(&[("alice", &[0]), ("bob", &[1])], 2);
-    // Bob is away when Alice reads his invite.
+    // Bob is offline when Alice uses his invite.
     net.relays[1].manners.unreachable = true;
     ask(&mut net, 0, 1, "we met at the lake");
     net.run();
@@ -47,7 +47,7 @@ fn an_invite_a_request_and_an_accept_go_through_relays_alone() {
         (net.world.identity(0), "we met at the lake")
     );
     assert!(!net.relays[1].left[0].2, "strangers have no stamp");
-    // Bob says yes, and each can write to the other.
+    // Bob accepts, and they can write to each other.
     let identity = net.world.identity(0);
     let accept = Command::AcceptRequest { identity, name: "Alice".into() };
     net.world.command(1, accept).expect("a request");
@@ -76,7 +76,7 @@ fn a_stranger_who_knows_the_mailbox_for_contacts_asks_there_in_vain() {
     net.run();
     assert_eq!(net.relays[0].held(), 0, "it is of no use");
     assert_eq!(net.world.people[0].mesh.requests().count(), 0);
-    // The same words where strangers are heard.
+    // The same request, sent to the intro mailbox.
     let envelope = stranger.seal_for_intro(&net.world.people[0], &message);
     let intro = net.world.people[0].keyring.intro_mailbox.public();
     net.relays[0].plant(intro, envelope.as_bytes().to_vec());

@@ -1,4 +1,4 @@
-//! Relays that lie, and envelopes that do not open (yet).
+//! Malicious relays, and envelopes that cannot be opened (yet).
 
 use core::time::Duration;
 
@@ -21,7 +21,7 @@ fn envelope_of(net: &Net, person: usize, id: &tortalk_model::MessageId) -> Envel
     message.expect("ours").envelope_id.expect("sealed")
 }
 
-/// Bob with relay 0, who has the puppet among his contacts.
+/// Returns Bob, with relay 0 and the puppet as a contact.
 fn bob_and_a_puppet() -> (Net, Puppet) {
     let mut net = Net::pair([&[], &[0]], 1);
     let puppet = Puppet::new(7);
@@ -31,7 +31,7 @@ fn bob_and_a_puppet() -> (Net, Puppet) {
     (net, puppet)
 }
 
-/// A sealing key that Bob may have later.
+/// Returns a sealing key that Bob may get later.
 fn later_key() -> SealingKey {
     SealingKey {
         secret: SealingSecret::from_seed([0x6b; 32]),
@@ -68,7 +68,7 @@ fn a_forged_receipt_changes_nothing() {
     net.run();
     assert_eq!(net.relays[0].left.len(), 1);
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
-    // The relay's own signature, over other words.
+    // The relay's real signature, but over different contents.
     net.relays[0].manners.forges = false;
     let (relay, envelope) = (net.relays[0].key(), envelope_of(&net, 0, &id));
     let mut receipt = net.relays[0].receipt(UnixMillis(START_MS), vec![envelope]);
@@ -90,13 +90,13 @@ fn a_receipt_for_what_was_never_left_there_changes_nothing() {
     let id = net.world.send(0, 1, "not there");
     net.run();
     let envelope = envelope_of(&net, 0, &id);
-    // Alice's own relay is up and signs well, and was never asked.
+    // Alice's own relay is up and signs correctly, but received no deposit.
     let (relay, receipt) = {
         let relay = &net.relays[0];
         (relay.key(), relay.receipt(UnixMillis(START_MS), vec![envelope]))
     };
     net.feed(0, vec![RelayInput::Stored { relay, receipt: receipt.clone() }]);
-    // The other one was to be asked, and is not up.
+    // The other relay is the deposit's target, but is not up.
     let relay = net.relays[1].key();
     net.feed(0, vec![RelayInput::Stored { relay, receipt }]);
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
@@ -160,7 +160,7 @@ fn what_is_of_no_use_is_acknowledged_and_nothing_else() {
     net.run();
     assert_eq!(net.world.people[1].received(), ["good"]);
     assert_eq!((net.relays[0].held(), kept(&net).len()), (0, 0));
-    // A contact may use the other door as well; a stranger's text is nothing.
+    // A contact may also use the intro mailbox. A stranger's text is discarded.
     let text = stranger.text(&net.world.people[1], "and here?");
     let from_stranger = stranger.seal_for_intro(&net.world.people[1], &text);
     net.junk.insert(from_stranger.id());
@@ -178,7 +178,7 @@ fn what_cannot_be_opened_is_kept_until_a_key_opens_it() {
     let message = puppet.text(&net.world.people[1], "twice");
     let (key, expires_at) = (later_key(), UnixMillis(START_MS + WEEK_MS));
     for _ in 0..2 {
-        // The same message in two envelopes, as after a sealing again.
+        // The same message in two envelopes, as after resealing.
         let bob = &net.world.people[1];
         let envelope = puppet.seal_to(bob, &message, key.secret.public(), expires_at);
         net.relays[0].plant(mailbox, envelope.as_bytes().to_vec());
@@ -194,7 +194,7 @@ fn what_cannot_be_opened_is_kept_until_a_key_opens_it() {
     net.run();
     assert_eq!(net.world.people[1].received(), ["twice"], "shown once");
     assert!(kept(&net).is_empty());
-    // And at a start: the key came from a backup meanwhile.
+    // Also at startup, when the key has been restored from a backup.
     let (mut net, mut puppet) = bob_and_a_puppet();
     let envelope = sealed_to_later_key(&net, &mut puppet, "after a start");
     net.relays[0].plant(mailbox, envelope.as_bytes().to_vec());
@@ -211,11 +211,12 @@ fn what_cannot_be_opened_is_kept_within_bounds_and_not_for_ever() {
     let (mut net, mut puppet) = bob_and_a_puppet();
     let bob = &net.world.people[1].keyring;
     let (mailbox, intro) = (bob.contact_mailbox.public(), bob.intro_mailbox.public());
-    // The oldest come through the mailbox for contacts, one through the other.
+    // The oldest arrive through the contact mailbox, and one through the intro mailbox.
     let mut ids = Vec::new();
     let first = sealed_to_later_key(&net, &mut puppet, "text");
     for n in 0..UNOPENED_MAX + 2 {
-        // Other bytes are another envelope; without a key nobody can tell.
+        // Different bytes make a different envelope, and without the key the damage is
+        // undetectable.
         let mut bytes = first.as_bytes().to_vec();
         let end = bytes.len() - 8;
         bytes[end..].copy_from_slice(&(n as u64).to_be_bytes());
@@ -269,7 +270,7 @@ fn strangers_mail_is_opened_within_their_budget_and_contacts_mail_at_once() {
 #[test]
 fn a_contact_who_names_a_wrong_address_keeps_nobody_from_a_relay() {
     let mut net = Net::pair([&[], &[0]], 1);
-    // The puppet says that Bob's relay is somewhere else.
+    // The puppet lists a wrong address for Bob's relay.
     let puppet = Puppet::new(7);
     let key = net.relays[0].key();
     let host = RelayHost::Name("elsewhere.example".into());

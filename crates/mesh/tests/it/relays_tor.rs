@@ -1,5 +1,4 @@
-//! spec/tor.md, section 4: what the machine does otherwise for relays that are reached
-//! through Tor.
+//! spec/tor.md, section 4: behaviour specific to relays reached over Tor.
 
 use core::time::Duration;
 
@@ -13,7 +12,7 @@ use crate::relay_net::Net;
 
 const SECOND: Duration = Duration::from_secs(1);
 
-/// Alice, and others with relay 0 as their own, which everybody reaches through Tor.
+/// Returns Alice and other users whose own relay is 0, all connecting over Tor.
 fn through_tor(people: &[(&str, &[usize])], relays: u8) -> Net {
     let mut net = Net::new(people, relays);
     for relay in 0..usize::from(relays) {
@@ -27,7 +26,7 @@ fn through_tor(people: &[(&str, &[usize])], relays: u8) -> Net {
     net
 }
 
-/// How long it takes until that much more was left at a relay.
+/// Returns the time until a relay has received `more` further deposits.
 fn until_left(net: &mut Net, relay: usize, more: usize) -> Duration {
     let (before, began) = (net.relays[relay].left.len(), net.world.now.mono);
     while net.relays[relay].left.len() < before + more {
@@ -128,7 +127,7 @@ fn a_silent_mailbox_ends_no_connection_and_the_driver_says_when_it_was_silent() 
     net.advance(2 * SECOND);
     assert_eq!(net.relays[0].left.len(), 2);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    // It is nobody's news twice.
+    // A repeated report is ignored.
     net.feed(0, vec![RelayInput::Unanswered { relay, envelope_id }]);
     net.advance(30 * SECOND);
     assert!(net.is_connected(0, 0) && net.is_connected(0, 1));
@@ -141,7 +140,7 @@ fn a_silent_mailbox_ends_no_connection_and_the_driver_says_when_it_was_silent() 
 fn a_relay_that_begins_anew_while_it_is_up_gets_everything_again() {
     let mut net = through_tor(&[("alice", &[]), ("bob", &[0])], 1);
     let id = net.world.send(0, 1, "still there?");
-    // Bob's end of it is not looked at: he fetches it, and his receipt has no way.
+    // Bob's side is not under test: he pulls the message, and his receipt has no route.
     net.run();
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     net.relays[0].left.clear();
@@ -155,7 +154,7 @@ fn a_relay_that_begins_anew_while_it_is_up_gets_everything_again() {
     assert_eq!(net.world.state(0, &id), DeliveryState::Queued);
     net.run();
     assert_eq!((net.relays[0].left.len(), net.world.state(0, &id)), (1, DeliveryState::AtRelay));
-    // Who has mailboxes there tells their contacts, who may have found none.
+    // Users with mailboxes there notify their contacts, who may have found none.
     let alice = net.world.identity(0);
     let unfinished =
         |net: &Net| net.world.people[1].store.unfinished(Some(&alice)).expect("readable").len();
@@ -172,7 +171,7 @@ fn a_proof_names_what_was_dialled() {
     let onion = Authority::new(RelayHost::Onion([7; 32]), 80).expect("an authority");
     let mut net = Net::pair([&[], &[0]], 1);
     net.relays[0].manners.dialled = Some(onion);
-    // The relay of the tests holds each proof to it.
+    // The fake relay checks every proof against it.
     net.break_connections(0);
     let mailbox = net.world.people[1].keyring.contact_mailbox.public();
     assert!(net.has_stream(1, 0, mailbox));

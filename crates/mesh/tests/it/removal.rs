@@ -1,4 +1,4 @@
-//! A contact who is removed, and what those who stay get.
+//! Removing a contact, and the effect on the remaining ones.
 
 use core::time::Duration;
 
@@ -18,7 +18,7 @@ use crate::world::World;
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
-/// Other secrets for contacts; the old mailbox is used for some days.
+/// Rotates the contact secrets. The old mailbox stays in use for some days.
 pub(crate) fn renew(keys: &mut Keyring, random: &mut Seeded) {
     let contact = MailboxSecret::from_seed(random.bytes());
     let secret = core::mem::replace(&mut keys.contact_mailbox, contact);
@@ -28,7 +28,7 @@ pub(crate) fn renew(keys: &mut Keyring, random: &mut Seeded) {
     keys.contact_read_key = random.bytes();
 }
 
-/// The removal as a driver does it: the secrets are made already.
+/// Removes a contact as a driver does, with the new secrets generated beforehand.
 fn remove(world: &mut World, person: usize, whom: usize) {
     let identity = world.identity(whom);
     let keyring = world.people[person].rotated(renew);
@@ -37,7 +37,7 @@ fn remove(world: &mut World, person: usize, whom: usize) {
     world.run();
 }
 
-/// The mailbox in the card that `person` holds of `of`.
+/// Returns the mailbox in `person`'s copy of the card of `of`.
 fn mailbox_held(world: &World, person: usize, of: usize) -> Option<MailboxKey> {
     let contact = world.people[person].mesh.contact(&world.identity(of))?;
     Card::parse(contact.card.as_deref()?).expect("checked before").contact_mailbox()
@@ -68,7 +68,7 @@ fn who_is_removed_is_a_stranger_and_knows_nothing_of_use() {
     assert!(world.people[0].events.iter().any(gone));
     assert_eq!(world.people[0].store.history(Some(&bob), Rows::ALL, 9).expect("readable").len(), 2);
     assert_eq!(mailbox_held(&world, 2, 0), Some(new));
-    // Bob believes what he believed; nothing of his comes in, and nothing goes out.
+    // Bob still considers himself a contact, but nothing passes in either direction.
     world.restart(0);
     world.connect(1, 0);
     world.run();
@@ -78,7 +78,7 @@ fn who_is_removed_is_a_stranger_and_knows_nothing_of_use() {
     assert_eq!(mailbox_held(&world, 1, 0), Some(old));
     assert!(world.people[0].mesh.contact(&bob).is_none());
     assert!(world.people[0].received().is_empty());
-    // Carol goes on as before, in the new mailbox.
+    // Carol continues as before, with the new mailbox.
     world.connect(2, 0);
     world.run();
     let text = world.send(2, 0, "still here");
@@ -97,7 +97,7 @@ fn who_is_a_contact_again_lacks_nothing_that_came_before() {
     }
     world.run();
     remove(&mut world, 0, 1);
-    // Bob has removed nobody, and his numbers go on.
+    // Bob did not remove Alice, so his counters continue.
     let (identity, name, text) = (world.identity(1), "bob".to_owned(), String::new());
     let add = Command::AddContact { identity, name, invite: None, text };
     world.command(0, add).expect("a contact again");
@@ -140,7 +140,7 @@ fn those_who_are_away_get_the_new_card_sealed() {
     assert_eq!(card.contact_mailbox(), Some(stage.person.keyring.contact_mailbox.public()));
     assert_eq!(sent.len(), 1);
     assert_eq!(away.open(&sent[0].0), Body::Card { card: own });
-    // The one who was removed gets nothing of the kind.
+    // The removed contact is not sent the card.
     let (link, actions) = stage.link(&removed, Role::Responder);
     let mut actions = actions;
     actions.extend(stage.frame(link, removed.proofs(Role::Initiator)));
@@ -189,7 +189,7 @@ fn what_was_sealed_for_the_old_mailbox_comes_in_for_forty_four_days() {
     assert_eq!(expired, refused(RefusalReason::Expired), "it is nobody's any more");
 }
 
-/// What is on its way to somebody.
+/// Returns the number of messages in flight to `to`.
 fn under_way(world: &World, person: usize, to: usize) -> usize {
     use tortalk_mesh::Read as _;
     let to = world.identity(to);

@@ -1,4 +1,4 @@
-//! How people who do not know each other become contacts.
+//! Contact requests between strangers.
 
 use core::net::{IpAddr, Ipv4Addr};
 use core::time::Duration;
@@ -26,7 +26,7 @@ fn add(identity: IdentityKey, text: &str) -> Command {
     Command::AddContact { identity, name: String::new(), invite: None, text: text.to_owned() }
 }
 
-/// Two who are linked and have never heard of each other.
+/// Returns two linked strangers.
 fn strangers() -> World {
     let mut world = World::new(&["alice", "bob"]);
     world.connect(0, 1);
@@ -38,7 +38,7 @@ fn asked(person: &Person) -> Vec<ContactRequest> {
     person.store.requests().expect("readable")
 }
 
-/// The request that a person made last.
+/// Returns the last request that `from` sent to `to`.
 fn request_of(world: &World, from: usize, to: usize) -> MessageId {
     let contact = world.people[from].mesh.contact(&world.identity(to)).expect("a contact");
     contact.requested.expect("it was made")
@@ -68,7 +68,7 @@ fn who_is_added_is_asked_and_the_acceptance_is_the_receipt() {
         world.run();
         let id = request_of(&world, 0, 1);
         assert_eq!(world.state(0, &id), DeliveryState::Handed { peers: 1 }, "{text}");
-        // Whatever happens to the process, the question stays.
+        // The request survives a restart.
         world.restart(1);
         let open = asked(&world.people[1]);
         assert_eq!(open.len(), 1);
@@ -85,7 +85,7 @@ fn who_is_added_is_asked_and_the_acceptance_is_the_receipt() {
         texts_pass(&mut world);
         let first = world.people[1].store.incoming(&id).expect("readable").expect("kept");
         assert!(matches!(first.body, Body::ContactRequest { text: said, .. } if said == text));
-        // Nothing is left to be done for either.
+        // Neither side has anything pending.
         world.restart(0);
         assert!(held(&world, 0).is_empty() && held(&world, 1).is_empty());
     }
@@ -104,7 +104,7 @@ fn a_card_that_came_first_serves_who_is_added_an_hour_later() {
     assert_eq!(asked(&world.people[1]).len(), 1);
 }
 
-/// The evidence is the other's signed acceptance.
+/// Checks that the evidence is the other user's signed acceptance.
 fn proves_acceptance(world: &World, id: &MessageId) {
     let message = world.people[0].store.outgoing(id).expect("readable").expect("ours");
     let proof = message.evidence.iter().find_map(|evidence| match evidence {
@@ -120,7 +120,7 @@ fn proves_acceptance(world: &World, id: &MessageId) {
     assert!(named, "the accept of this request");
 }
 
-/// Envelopes that a person holds for the other.
+/// Returns the envelopes that a user holds for the other.
 fn held(world: &World, person: usize) -> Vec<Envelope> {
     let store = &world.people[person].store;
     let ids = store.pending_for(&world.identity(1 - person), None, 99).expect("readable");
@@ -137,7 +137,7 @@ fn a_request_is_strangers_mail_until_there_is_another_way() {
     world.command(0, add(bob, "hello?")).expect("a new contact");
     let id = request_of(&world, 0, 1);
     assert_eq!(world.state(0, &id), DeliveryState::WaitingForKey);
-    // Linked for a moment: Bob's card for strangers is seen, and no more.
+    // Link just long enough for Alice to get Bob's intro card.
     world.connect(0, 1);
     world.run_until(|world| world.state(0, &id) != DeliveryState::WaitingForKey);
     world.cut_all();
@@ -147,9 +147,9 @@ fn a_request_is_strangers_mail_until_there_is_another_way() {
     let first = store.envelope(&envelope_id).expect("readable").expect("held");
     assert_eq!(first.envelope.header().mailbox, bobs_intro);
     assert_eq!((first.ttl, first.stamp.len()), (0, 0));
-    // It is tried again like any message.
+    // It is retried like any message.
     assert!(message.next_try.is_some());
-    // Bob's card comes as a file.
+    // Bob's card is imported from a file.
     let card = world.people[1].mesh.own_contact_card().expect("a card").as_bytes().to_vec();
     world.command(0, Command::ImportCard { card, name: String::new() }).expect("his card");
     let message = world.people[0].store.outgoing(&id).expect("readable").expect("ours");
@@ -159,7 +159,7 @@ fn a_request_is_strangers_mail_until_there_is_another_way() {
     assert_eq!(second.envelope.header().mailbox, bobs_contact);
     assert!(second.ttl >= 2 && second.stamp.len() == 16);
     assert_eq!(world.people[0].store.envelope(&first.envelope.id()).expect("readable"), None);
-    // Once Bob has added Alice it is delivered as her words.
+    // Once Bob has added Alice, it is delivered as her message.
     let alice = world.identity(0);
     world.command(1, add(alice, "")).expect("a contact");
     world.connect(0, 1);
@@ -236,7 +236,7 @@ fn two_who_ask_each_other_both_accept() {
 fn a_contact_that_lost_everything_gets_our_card_for_asking() {
     let mut puppet = Puppet::new(1);
     let (mut stage, _) = Stage::with_contact(&puppet);
-    // Reinstalled: nobody is its contact, so it proves no contact mailbox to us.
+    // After a reinstall it has no contacts, so it proves no contact mailbox to us.
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.proofs(Role::Initiator));
     stage.frame(link, Frame::Pull);
@@ -249,7 +249,7 @@ fn a_contact_that_lost_everything_gets_our_card_for_asking() {
     assert!(bodies.contains(&accept), "{bodies:?}");
 }
 
-/// Hands over a message in the mailbox for strangers.
+/// Hands over a message for the intro mailbox.
 fn bring(stage: &mut Stage, link: LinkId, puppet: &mut Puppet, message: &SignedMessage) -> Ack {
     let envelope = puppet.seal_for_intro(&stage.person, message);
     stage.hand_over(link, envelope.as_bytes())
@@ -278,7 +278,7 @@ fn a_stranger_can_ask_and_nothing_else() {
         assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, not_for_me);
     }
     stage.wait(Duration::from_secs(2));
-    // A card for strangers, somebody else's, and none at all.
+    // An intro card, another user's card, and garbage.
     let intro = puppet.card(START_MS, false).into_bytes();
     let others = other.card(START_MS, true).into_bytes();
     for card in [intro, others, vec![7; 100]] {
@@ -287,10 +287,10 @@ fn a_stranger_can_ask_and_nothing_else() {
         assert_eq!(ack.result, refused(RefusalReason::Malformed));
     }
     stage.wait(Duration::from_secs(2));
-    // Somebody else's request, however good, is theirs to bring.
+    // Even a valid request must be delivered by its own sender.
     let message = other.request(&stage.person, "for you", START_MS);
     assert_eq!(bring(&mut stage, link, &mut other, &message).result, not_for_me);
-    // The mailbox of contacts is closed to it, whoever brings it.
+    // Requests to the contact mailbox are rejected, whoever delivers them.
     let contact = Puppet::new(3);
     stage.add(&contact);
     let contacts_link = stage.introduce(&contact);
@@ -298,7 +298,7 @@ fn a_stranger_can_ask_and_nothing_else() {
     let envelope = other.seal(&stage.person, &message);
     assert_eq!(stage.hand_over(contacts_link, envelope.as_bytes()).result, not_for_me);
     assert!(asked(&stage.person).is_empty());
-    // After all that an honest one comes in.
+    // A valid request is still accepted afterwards.
     let message = puppet.request(&stage.person, "hello", START_MS);
     assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, AckResult::Stored);
     assert_eq!(asked(&stage.person).len(), 1);
@@ -372,7 +372,7 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
     assert_eq!(stranger_asks(&mut stage, 1, address(1)), AckResult::Stored);
     assert_eq!(stranger_asks(&mut stage, 2, address(1)), AckResult::Stored);
     assert_eq!(stranger_asks(&mut stage, 3, address(1)), quota);
-    // The same address written as one of version 6.
+    // The same address in IPv4-mapped IPv6 form.
     let mapped = Ipv4Addr::new(192, 0, 2, 1).to_ipv6_mapped().into();
     assert_eq!(stranger_asks(&mut stage, 3, mapped), quota);
     for n in 2..=16 {
@@ -382,7 +382,7 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
     }
     assert_eq!(asked(&stage.person).len(), 32);
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), quota);
-    // Who has a place keeps it for what is newer; the machine may start anew.
+    // A requester keeps their slot for a newer request, even across a rebuild.
     stage.wait(Duration::from_secs(60));
     stage.person.rebuild();
     stage.feed(tortalk_mesh::Input::Started);
@@ -391,7 +391,7 @@ fn strangers_have_thirty_two_places_and_an_address_two_of_them() {
     let message = first.request(&stage.person, "once more", START_MS + 1);
     assert_eq!(bring(&mut stage, link, &mut first, &message).result, AckResult::Stored);
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), quota);
-    // A decision makes room.
+    // A decision frees a slot.
     let decline = Command::DeclineRequest { identity: first.identity.public() };
     stage.person.command(decline, stage.now).0.expect("an open request");
     assert_eq!(stranger_asks(&mut stage, 999, address(99)), AckResult::Stored);
@@ -411,7 +411,7 @@ fn a_declined_request_is_forgotten_and_does_not_come_back() {
     stage.person.command(Command::DeclineRequest { identity }, stage.now).0.expect("one is open");
     assert!(asked(&stage.person).is_empty());
     assert!(stage.person.store.contacts().expect("readable").is_empty());
-    // Sealed again, now and long after, by a requester that knows of nothing.
+    // The requester, unaware of the decision, reseals it now and much later.
     assert_eq!(bring(&mut stage, link, &mut puppet, &message).result, AckResult::Duplicate);
     stage.person.restart();
     stage.feed(tortalk_mesh::Input::Started);
@@ -424,7 +424,7 @@ fn a_declined_request_is_forgotten_and_does_not_come_back() {
         stage.wait(DAY);
     }
     assert!(!stage.person.store.declined(&message.message_id()).expect("readable"));
-    // Another question is another question.
+    // A new request is handled separately.
     let again = puppet.request(&stage.person, "please", START_MS + 1);
     assert_eq!(bring(&mut stage, link, &mut puppet, &again).result, AckResult::Stored);
     let nobody = Command::DeclineRequest { identity: Puppet::new(5).identity.public() };
@@ -463,14 +463,14 @@ fn who_is_blocked_cannot_ask_contact_or_not() {
     let contact = stage.person.mesh.contact(&identity).expect("known as blocked");
     assert_eq!(contact.standing, Standing::Unwanted);
     assert!(identity.to_string().starts_with(&contact.name), "not by a name of their choice");
-    // Not even a link comes about; and of one that is blocked on it nothing is taken.
+    // No link is established, and nothing is accepted on a link whose peer gets blocked.
     stage.person.rebuild();
     stage.feed(tortalk_mesh::Input::Started);
     let (link, actions) = stage.link(&puppet, Role::Responder);
     assert!(crate::puppet::dropped(&actions, link));
     let text = Command::SendText { to: identity, text: "x".into() };
     assert_eq!(stage.person.command(text, stage.now).0, Err(CommandError::NotAContact));
-    // Let in again they are a stranger as before, who may ask.
+    // Once unblocked, they are an ordinary stranger who may send requests.
     stage.person.command(block(false), stage.now).0.expect("it is undone");
     assert!(stage.person.store.contacts().expect("readable").is_empty());
     let (link, _) = stage.link(&puppet, Role::Responder);
@@ -483,7 +483,7 @@ fn who_is_blocked_cannot_ask_contact_or_not() {
 // req: REQ-09
 #[test]
 fn a_blocked_persons_request_in_somebody_elses_hands_is_refused() {
-    // Blocked people have no link; a link with another identity is all they have.
+    // Blocked users cannot link, so they can only use another identity's link.
     let (mut blocked, friend) = (Puppet::new(1), Puppet::new(2));
     let mut stage = Stage::new();
     stage.add(&friend);
@@ -532,7 +532,7 @@ fn adding_somebody_who_asks_is_accepting_and_the_words_go_along() {
     assert_eq!(world.command(0, nobody), Err(CommandError::NoSuchRequest));
 }
 
-/// The one request in Alice's history.
+/// Returns the only request in Alice's history.
 fn request_of_stored(world: &World) -> MessageId {
     let history = world.people[0].store.history(None, Rows::ALL, 99).expect("readable");
     let request = history.iter().find(|e| matches!(e.body, Body::ContactRequest { .. }));

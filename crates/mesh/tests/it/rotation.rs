@@ -1,4 +1,4 @@
-//! Other keys while links are up.
+//! Key rotation while links are up.
 
 use tortalk_keys::MailboxSecret;
 use tortalk_keys::card::Card;
@@ -15,7 +15,7 @@ use crate::person::{START_MS, WEEK_MS};
 use crate::puppet::{Puppet, Stage, closed, frames, refused};
 use crate::world::World;
 
-/// A further sealing key, valid from the start of the world.
+/// Adds a sealing key that is valid from the world's start time.
 fn add_key(keys: &mut Keyring, random: &mut Seeded) {
     keys.sealing.push(SealingKey {
         secret: SealingSecret::from_seed(random.bytes()),
@@ -25,7 +25,7 @@ fn add_key(keys: &mut Keyring, random: &mut Seeded) {
     });
 }
 
-/// The newest key that `person` holds of `of`.
+/// Returns the newest key of `of` that `person` has.
 fn key_held(world: &World, person: usize, of: usize) -> KeyId {
     let contact = world.people[person].mesh.contact(&world.identity(of)).expect("a contact");
     let card = Card::parse(contact.card.as_deref().expect("a card")).expect("checked before");
@@ -47,7 +47,7 @@ fn a_rotation_keeps_the_link_and_the_other_seals_to_the_new_key() {
     let before = world.send(1, 0, "to the first key");
     world.run();
     world.people.iter_mut().for_each(|person| person.events.clear());
-    // On its way while the key changes: sealed to the old one, opened with it.
+    // A message in flight during the rotation is sealed to the old key and opens with it.
     let meanwhile = world.send(1, 0, "meanwhile");
     let rotated = world.people[0].rotated(add_key);
     world.feed(0, vec![rotated]);
@@ -114,7 +114,7 @@ fn a_new_card_leaves_only_when_it_is_stored() {
     stage.person.fails_next = true;
     let rotated = stage.person.rotated(add_key);
     assert!(stage.feed(rotated).is_empty(), "the disk did not take it");
-    // The machine is built anew with the keys that are there now.
+    // The state machine is rebuilt with the current keys.
     stage.feed(tortalk_mesh::Input::Started);
     let (link, _) = stage.link(&puppet, Role::Responder);
     let newest = stage.person.keyring.sealing[1].secret.key_id();

@@ -1,4 +1,4 @@
-//! What an origin seals to, for how long, and what it never repeats.
+//! Sealing at the origin: key choice, lifetimes and uniqueness of randomness.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ fn opened(msg: &Msg, puppet: &Puppet) -> OpenedMessage {
     open(&envelope(msg), &puppet.sealing, &puppet.identity.public()).expect("for the puppet")
 }
 
-/// A contact whose clock differs from ours by `offset` hours.
+/// Returns a node with a contact whose clock differs from ours by `offset_ms`.
 fn contact_with_clock(puppet: &mut Puppet, offset_ms: i64) -> (Stage, LinkId) {
     puppet.not_before = UnixMillis(START_MS.saturating_add_signed(offset_ms) - 1000);
     let mut stage = Stage::new();
@@ -110,7 +110,7 @@ fn what_is_made_ahead_seals_one_message_and_to_one_key() {
     let mut encapsulations = BTreeSet::new();
     for round in 0..6 {
         if round == 4 {
-            // Made for the key before.
+            // The precomputed encapsulation is for the previous key.
             puppet.sealing = SealingSecret::from_seed([5; 32]);
             stage.frame(link, puppet.card_frame(START_MS + 1));
         }
@@ -142,7 +142,7 @@ fn every_message_has_a_nonce_of_its_own() {
         let sent = handed(&stage.frame(tortalk_mesh::LinkId(1), crate::puppet::msg(&sealed)));
         ids.insert(opened(&sent[0].0, &puppet).message_id());
     }
-    // The id covers sender, audience and nonce: only the nonce differs.
+    // The id covers sender, audience and nonce, and only the nonce differs here.
     assert_eq!(ids.len(), 40);
     stage.person.restart();
     let before = ids.len();

@@ -1,4 +1,4 @@
-//! Where carrying, relays, requests and removal meet.
+//! Interactions between carrying, relays, requests and removal.
 
 use core::time::Duration;
 
@@ -29,7 +29,7 @@ fn holds_for(person: &Person, other: &Puppet) -> usize {
     person.store.pending_for(&other.identity.public(), None, 9999).expect("readable").len()
 }
 
-/// Bob gets other secrets, as when he has removed somebody.
+/// Rotates a user's secrets, as after removing a contact.
 fn renew(net: &mut Net, person: usize) {
     let renewed = net.world.people[person].rotated(|keys, random| {
         let new = MailboxSecret::from_seed(random.bytes());
@@ -113,7 +113,7 @@ fn a_request_that_was_tried_again_leaves_nothing_behind_when_it_is_accepted() {
     world.cut_all();
     let accept = Command::AcceptRequest { identity: alice, name: String::new() };
     world.command(1, accept).expect("an open request");
-    // The accept comes in somebody's hands, with no card before it.
+    // A carrier delivers the acceptance before any card has arrived.
     let ids = world.people[1].store.pending_for(&alice, None, 9).expect("readable");
     let held = world.people[1].store.envelope(&ids[0]).expect("readable").expect("held");
     let carrier = Puppet::new(7);
@@ -150,7 +150,7 @@ fn an_accept_does_not_confirm_words_that_never_left() {
     let second = world.people[0].mesh.contact(&bob).expect("a contact").requested.expect("asked");
     let accept = Command::AcceptRequest { identity: alice, name: String::new() };
     world.command(1, accept).expect("an open request");
-    // The accept of the first comes by relay or carrier, before any card.
+    // The first request's acceptance arrives by relay or carrier, before any card.
     let ids = world.people[1].store.pending_for(&alice, None, 9).expect("readable");
     let held = world.people[1].store.envelope(&ids[0]).expect("readable").expect("held");
     let carrier = Puppet::new(7);
@@ -177,7 +177,7 @@ fn an_accept_confirms_the_request_that_it_names_and_no_other() {
     ask(&mut net, 0, 1, "hello");
     net.run();
     let first = requested(&net);
-    // Bob has read that; the next words wait at his relay.
+    // Bob has read that request. The next one waits at his relay.
     net.leave(1);
     ask(&mut net, 0, 1, "it is me, from the ferry");
     net.run();
@@ -208,7 +208,7 @@ fn an_accept_confirms_the_request_that_it_names_and_no_other() {
     assert_eq!(net.world.state(0, &first), DeliveryState::Cancelled);
 }
 
-/// What the recipient signed that says a message of Alice's has arrived.
+/// Returns the signed body with which the recipient confirmed Alice's message.
 fn proof_of(net: &Net, id: &MessageId) -> Body {
     let message = net.world.people[0].store.outgoing(id).expect("readable").expect("ours");
     let proof = message.evidence.iter().find_map(|evidence| match evidence {
@@ -230,7 +230,7 @@ fn sealing_again_puts_no_timed_try_off() {
     stage.frame(link, ack(sent[0].1, AckResult::Stored));
     stage.feed(Input::LinkDown { link });
     stage.wait(61 * Duration::from_secs(60));
-    // Another key: the message is sealed to it, and was acknowledged before.
+    // The message, already acknowledged, is resealed to a new key.
     puppet.sealing = Puppet::new(2).sealing;
     let card = puppet.card(START_MS + 9, true).into_bytes();
     let import = Command::ImportCard { card, name: String::new() };
@@ -263,7 +263,7 @@ fn a_stranger_who_asks_on_and_on_makes_us_hold_no_more() {
     stage.frame(link, Frame::Pull);
     let mut stored = 0;
     for n in 0..1200 {
-        // A link on which nothing is acknowledged ends; the stranger comes again.
+        // A link without acknowledgements is closed, and the stranger reconnects.
         if n % 50 == 49 {
             stage.feed(Input::LinkDown { link });
             link = stage.link(&puppet, Role::Responder).0;
@@ -355,13 +355,13 @@ fn who_asks_again_and_again_and_takes_nothing_makes_us_hold_one_answer() {
         assert!(
             sent.iter().filter(|(msg, _)| matches!(puppet.open(msg), Body::Text(_))).count() == 3
         );
-        // The receipt of the question is taken, the answer is not.
+        // The puppet acknowledges the request's receipt but not the response.
         for (sent, id) in sent {
             if matches!(puppet.open(&sent), Body::Receipt(_)) {
                 stage.frame(link, ack(id, AckResult::Stored));
             }
         }
-        // Who acknowledges nothing has to come again.
+        // A peer that acknowledges nothing has to reconnect.
         stage.feed(Input::LinkDown { link });
         stage.wait(601 * SECOND);
         link = stage.introduce(&puppet);
@@ -388,7 +388,7 @@ fn a_stranger_who_asks_is_given_nothing_that_is_carried() {
     assert!(handed_on(&actions, link).is_empty(), "it shows who is our contact");
 }
 
-/// An envelope of somebody for the puppet.
+/// Returns an envelope from a third party to the puppet.
 fn stranger_mail(puppet: &mut Puppet) -> tortalk_model::Envelope {
     let author = tortalk_keys::IdentitySecret::from_seed([0x33; 32]);
     let draft = tortalk_seal::Draft {
@@ -445,7 +445,7 @@ fn one_contact_whose_relay_is_dead_does_not_hold_up_the_others() {
     net.run();
     assert_eq!(net.world.people[2].received(), ["and you?"]);
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
-    // What had no place before has one when there is room.
+    // Envelopes that did not fit the queue are sent once there is room.
     net.relays[0].manners.unreachable = false;
     net.connect_again();
     net.run();

@@ -1,4 +1,4 @@
-//! What a peer who means no good can learn, and what it can make us spend.
+//! Limits on what a malicious peer can learn and on the resources it can consume.
 
 use core::time::Duration;
 
@@ -48,7 +48,7 @@ fn one_bad_proof_is_the_last_that_is_looked_at() {
     let bad = MailboxProof { mailbox, signature: [0; 64] };
     let bad = Frame::Mailboxes(Mailboxes::new(vec![bad]).expect("one proof"));
     assert_eq!(closed(&stage.frame(link, bad.clone()), link), Some(ByeReason::Protocol));
-    // It may send on until it reads the Bye: nothing comes of it.
+    // Frames that it sends before reading the Bye are ignored.
     assert!(stage.frame(link, bad).is_empty());
     assert!(stage.frame(link, puppet.proofs(Role::Initiator)).is_empty());
     assert!(stage.frame(link, puppet.hello()).is_empty());
@@ -144,7 +144,7 @@ fn a_peer_that_started_anew_is_not_kept_out_by_its_dead_link() {
     let mut puppet = Puppet::new(1);
     let mut stage = Stage::new();
     stage.add(&puppet);
-    // By the initiators' ids alone the first link would stay.
+    // By initiator id alone, the first link would win.
     puppet.instance_id = InstanceId::from_bytes([0; 16]);
     let (first, _) = stage.link(&puppet, Role::Responder);
     stage.wait(Duration::from_secs(2));
@@ -157,7 +157,7 @@ fn a_peer_that_started_anew_is_not_kept_out_by_its_dead_link() {
 // req: GSP-42
 #[test]
 fn of_two_young_links_that_one_side_dialled_both_ends_keep_the_same() {
-    // The two ends learn of the links in different orders.
+    // The two sides see the links come up in different orders.
     let survivor = |order: [u8; 2]| {
         let puppet = Puppet::new(1);
         let mut stage = Stage::new();
@@ -189,7 +189,7 @@ fn one_person_has_eight_links_at_most() {
             let (link, actions) = stage.link(&puppet, Role::Responder);
             assert_eq!(dropped(&actions, link), device >= 8, "contact {contact}, {device}");
         }
-        // The same device again replaces its own.
+        // Another link from the same device replaces its previous one.
         puppet.device_id = DeviceId::from_bytes([0; 8]);
         stage.wait(Duration::from_secs(6));
         let (link, actions) = stage.link(&puppet, Role::Responder);

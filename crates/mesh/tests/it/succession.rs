@@ -1,4 +1,4 @@
-//! Keys that are lost or stolen: contacts follow whoever has the paper, and nobody else.
+//! Lost or stolen keys: contacts follow the holder of the recovery code and nobody else.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -32,14 +32,14 @@ fn own(seed: u8) -> OwnRecovery {
     OwnRecovery { hash: Some(hash_of(&paper(seed).secret().public())), ..OwnRecovery::default() }
 }
 
-/// What the paper says: that the identity of `heir` takes the place of this one.
+/// Signs a statement with a recovery code that `heir` succeeds `from`.
 fn moves(paper_of: u8, from: IdentityKey, heir: &Keyring) -> Statement {
     let recovery = heir.recovery.hash.expect("they have a paper, too");
     let heir = Heir { identity: heir.identity.public(), recovery };
     Statement::sign(&paper(paper_of).secret(), from, Some(heir))
 }
 
-/// Another identity with all that belongs to it, in a profile that is there.
+/// Replaces the identity and all associated keys in an existing profile.
 fn begin_anew(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
     let from = keys.identity.public();
     keys.identity = Arc::new(IdentitySecret::from_seed(random.bytes()));
@@ -59,14 +59,14 @@ fn begin_anew(keys: &mut Keyring, random: &mut Seeded, paper_of: u8) {
     keys.recovery.earlier.push(statement);
 }
 
-/// The owner of the paper moves on; nothing runs on the profile meanwhile.
+/// Rotates the identity using the recovery code, while the node is stopped.
 fn move_on(world: &mut World, person: usize, paper_of: u8) {
     world.cut_all();
     world.people[person].rekey(|keys, random| begin_anew(keys, random, paper_of));
     world.feed(person, vec![Input::Started, Input::AddressUp]);
 }
 
-/// Somebody with the keys of this person, and nothing else of theirs.
+/// Returns a node that has the victim's keys and none of their other data.
 fn thief_of(victim: &Person) -> Person {
     let mut thief = Person::new("alice", 66);
     thief.rekey(|keys, _| {
@@ -76,7 +76,7 @@ fn thief_of(victim: &Person) -> Person {
     thief
 }
 
-/// Alice with a paper and Bob are contacts who have talked.
+/// Returns Alice, who has a recovery code, and Bob as contacts who have exchanged messages.
 fn friends() -> World {
     let mut alice = Person::new("alice", 1);
     alice.rekey(|keys, _| keys.recovery = own(1));
@@ -124,7 +124,8 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
     world.connect(0, 1);
     world.run();
 
-    // Bob is asked nothing: name and conversation stay, and the number is to be compared.
+    // Bob is not prompted. Name and conversation are kept, and the safety number must be compared
+    // again.
     let alice = contact(&world, 1, &now);
     assert_eq!((alice.name.as_str(), alice.standing), ("Ally", Standing::Accepted));
     assert!(!alice.verified);
@@ -139,7 +140,7 @@ fn a_key_is_stolen_and_contacts_follow_its_owner() {
         assert_eq!(world.state(from, &id), DeliveryState::Delivered);
     }
 
-    // Whoever has the old key is refused, also after a start.
+    // The old key is rejected, even after a restart.
     world.people.push(thief);
     world.feed(2, vec![Input::Started, Input::AddressUp]);
     let add = Command::AddContact {
@@ -200,7 +201,7 @@ fn contacts_who_are_far_away_follow_by_what_they_are_asked() {
     assert_eq!(net.world.cables(), 0);
 }
 
-/// As released programs do it, which know nothing of papers.
+/// Behaves like the released clients, which have no recovery support.
 // req: REQ-45
 #[test]
 fn whoever_never_saw_a_paper_is_asked_like_by_a_stranger() {
@@ -233,7 +234,7 @@ fn who_has_lost_all_but_the_paper_is_recognised() {
     });
     world.people.push(anew);
     world.feed(2, vec![Input::Started, Input::AddressUp]);
-    // Bob adds her by her new address, and has no idea yet.
+    // Bob adds her new identity without knowing yet that it is her.
     let now = world.identity(2);
     let add = Command::AddContact {
         identity: now,
@@ -259,10 +260,10 @@ fn who_has_lost_all_but_the_paper_is_recognised() {
 fn neither_a_later_card_nor_a_second_paper_changes_who_is_followed() {
     let mut world = friends();
     let before = world.identity(0);
-    // The thief shows a paper of their own, and statements of it.
+    // The thief presents their own recovery key and statements signed with it.
     let thief = thief_of(&world.people[0]);
     world.cut_all();
-    // Their card is to be newer than hers.
+    // Make the thief's card newer than hers.
     world.advance(24 * HOUR);
     world.people.push(thief);
     world.feed(2, vec![Input::Started, Input::AddressUp]);
@@ -283,7 +284,7 @@ fn neither_a_later_card_nor_a_second_paper_changes_who_is_followed() {
     world.run();
     assert_eq!(contact(&world, 1, &before).standing, Standing::Accepted);
     assert_eq!(world.people[1].mesh.requests().count(), 1, "a stranger like any other");
-    // The owner moves on, and then somebody who has found the paper.
+    // The owner rotates, and then someone who found the recovery sheet does too.
     move_on(&mut world, 0, 1);
     world.connect(0, 1);
     world.run();
@@ -326,7 +327,7 @@ fn an_identity_that_is_given_up_is_refused() {
     assert_eq!(texts(&world, 1, &identity), ["from alice", "from bob"]);
     let unblock = Command::SetBlocked { identity, blocked: false };
     assert_eq!(world.command(1, unblock), Err(CommandError::GivenUp));
-    // Also when the conversation is over.
+    // Also after the contact is removed.
     world.command(1, Command::RemoveContact { identity }).expect("a contact");
     world.restart(1);
     world.connect(0, 1);

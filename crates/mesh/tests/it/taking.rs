@@ -1,4 +1,4 @@
-//! spec/gossip.md section 6: what a taker checks, in its order.
+//! spec/gossip.md section 6: the receiver's checks, in order.
 
 use core::time::Duration;
 
@@ -99,7 +99,7 @@ fn a_stranger_is_left_who_brings_what_does_not_open() {
     assert_eq!(closed(&stage.frame(link, frame(&bad[8])), link), Some(ByeReason::Protocol));
 }
 
-/// Good envelopes, each with a byte changed inside the seal: they do not open.
+/// Returns valid envelopes with one byte of the sealed part changed, so that they do not open.
 fn changed_envelopes(count: usize, mut good: impl FnMut(usize) -> Envelope) -> Vec<Envelope> {
     let changed = (0..count).map(|i| {
         let envelope = good(i);
@@ -212,7 +212,7 @@ fn a_stranger_who_brings_what_is_known_does_not_make_us_open_it() {
     assert_eq!(stage.hand_over(link, envelope.as_bytes()).result, AckResult::Stored);
     let (link, _) = stage.link(&Puppet::new(2), Role::Responder);
     for _ in 0..20 {
-        // More than the budget of openings: none of it is used.
+        // More than the rate limit allows, since duplicates consume none of it.
         assert_eq!(stage.hand_over(link, envelope.as_bytes()).result, AckResult::Duplicate);
     }
 }
@@ -238,7 +238,7 @@ fn what_does_not_open_is_malformed() {
     let mut bytes = puppet.seal(&stage.person, &message).into_bytes();
     *bytes.last_mut().expect("not empty") ^= 1;
     assert_eq!(stage.hand_over(link, &bytes).result, refused(RefusalReason::Malformed));
-    // Somebody else's words, sealed again for us.
+    // A message for someone else, resealed to us.
     let carol = Puppet::new(3);
     let words = puppet.message(carol.identity.public(), Body::Text("for Carol".into()));
     let envelope = puppet.seal(&stage.person, &words);

@@ -1,4 +1,4 @@
-//! Several people, the links between them and one virtual time for all.
+//! A test world: several nodes, the links between them and a shared virtual clock.
 
 use core::net::SocketAddr;
 use core::time::Duration;
@@ -16,7 +16,7 @@ use tortalk_wire::{Bye, Frame};
 
 use crate::person::{Person, START_MS};
 
-/// Rounds without an end are a bug of the protocol.
+/// Exceeding this many rounds indicates a livelock in the protocol.
 const ROUNDS_MAX: usize = 10_000;
 
 pub(crate) struct World {
@@ -24,17 +24,17 @@ pub(crate) struct World {
     pub(crate) now: Now,
     cables: BTreeMap<u64, Cable>,
     next_cable: u64,
-    /// Bytes that crossed any cable.
+    /// Total bytes sent over all connections.
     pub(crate) bytes: u64,
-    /// How much time goes by at once, at most.
+    /// Maximum size of one time step.
     pub(crate) pace: Duration,
 }
 
-/// One TCP connection; a person's link id is the cable's number.
+/// A simulated TCP connection. Its number is the link id at both ends.
 struct Cable {
     ends: [End; 2],
     cut: bool,
-    /// Nothing gets through since then, and neither end knows.
+    /// Since when it has silently dropped all data.
     silent: Option<MonoMillis>,
 }
 
@@ -46,7 +46,7 @@ struct End {
 }
 
 impl World {
-    /// People of these names, all contacts of nobody yet, started.
+    /// Creates and starts nodes with these names and no contacts.
     pub(crate) fn new(names: &[&str]) -> Self {
         let people = names.iter().zip(1..).map(|(name, seed)| Person::new(name, seed)).collect();
         Self::of(people)
@@ -63,7 +63,7 @@ impl World {
         world
     }
 
-    /// Two people who have added each other and are linked.
+    /// Creates two linked nodes that have added each other.
     pub(crate) fn pair() -> Self {
         let mut world = Self::new(&["alice", "bob"]);
         world.befriend(0, 1);
@@ -84,7 +84,7 @@ impl World {
         }
     }
 
-    /// Two people add each other by their cards, without ever being linked.
+    /// Makes two users add each other by card, without linking them.
     pub(crate) fn introduce(&mut self, a: usize, b: usize) {
         use tortalk_mesh::Read;
         for (me, other) in [(a, b), (b, a)] {
@@ -109,7 +109,7 @@ impl World {
         id
     }
 
-    /// Cuts a connection; what was on its way is lost.
+    /// Cuts a connection, losing the data in flight.
     pub(crate) fn cut(&mut self, id: u64) {
         if let Some(cable) = self.cables.get_mut(&id) {
             cable.cut = true;
@@ -117,7 +117,7 @@ impl World {
         self.run();
     }
 
-    /// Lets a connection die without anybody hearing of it before it times out.
+    /// Black-holes a connection. Neither end notices until it times out.
     pub(crate) fn silence(&mut self, id: u64) {
         if let Some(cable) = self.cables.get_mut(&id) {
             cable.silent.get_or_insert(self.now.mono);
@@ -130,7 +130,7 @@ impl World {
         }
     }
 
-    /// Connections that there ever were.
+    /// Returns the number of connections ever opened.
     pub(crate) const fn cables_made(&self) -> u64 {
         self.next_cable - 1
     }
@@ -139,7 +139,7 @@ impl World {
         self.cables.len()
     }
 
-    /// The connections between two people.
+    /// Returns the connections between two nodes.
     pub(crate) fn cables_between(&self, a: usize, b: usize) -> Vec<u64> {
         let between = |cable: &Cable| {
             let [first, second] = [cable.ends[0].person, cable.ends[1].person];
@@ -152,7 +152,7 @@ impl World {
         self.cables.keys().copied().collect()
     }
 
-    /// Lets everything happen that happens without time going by.
+    /// Runs until quiescent, without advancing time.
     pub(crate) fn run(&mut self) {
         for _ in 0..ROUNDS_MAX {
             if !self.round() {
@@ -162,7 +162,7 @@ impl World {
         panic!("the world does not come to rest");
     }
 
-    /// Lets a few things happen, and stops in the middle.
+    /// Runs at most `rounds` rounds.
     pub(crate) fn run_rounds(&mut self, rounds: usize) {
         for _ in 0..rounds {
             if !self.round() {
@@ -171,12 +171,12 @@ impl World {
         }
     }
 
-    /// Lets things happen until `done` says so, or everything is at rest.
+    /// Runs until `done` returns true or the world is quiescent.
     pub(crate) fn run_until(&mut self, done: impl Fn(&Self) -> bool) {
         while !done(self) && self.round() {}
     }
 
-    /// Lets time go by in steps of at most the world's pace.
+    /// Advances time in steps of at most the world's pace.
     pub(crate) fn advance(&mut self, duration: Duration) {
         let until = self.now.mono + duration;
         while self.now.mono < until {
@@ -229,7 +229,7 @@ impl World {
         ids.collect()
     }
 
-    /// The state of a message at its sender, from stored evidence.
+    /// Returns a message's delivery state at its sender, from the stored evidence.
     pub(crate) fn state(&self, person: usize, id: &MessageId) -> DeliveryState {
         use tortalk_mesh::Read;
         let message = self.people[person].store.outgoing(id).expect("a readable store");
@@ -242,7 +242,7 @@ impl World {
         self.feed(person, vec![Input::Started, Input::AddressUp]);
     }
 
-    /// The process ends, and a copy takes the place of the profile.
+    /// Stops a process and restores its profile from a copy.
     pub(crate) fn put_back(&mut self, person: usize, copy: TempDir) {
         self.lose_process(person);
         let copied = self.people[person].put_back(copy, self.now);
@@ -250,15 +250,14 @@ impl World {
         self.feed(person, vec![Input::Started, copied, Input::AddressUp]);
     }
 
-    /// The process ends and starts with another sealing key; what was sealed to the
-    /// old one cannot be opened any more.
+    /// Restarts a process with a new sealing key. Envelopes sealed to the old one no longer open.
     pub(crate) fn change_key(&mut self, person: usize) {
         self.lose_process(person);
         self.people[person].forget_sealing_keys();
         self.feed(person, vec![Input::Started, Input::AddressUp]);
     }
 
-    /// Everything that a person's process had open is gone, without a word to it.
+    /// Drops all of a process's connections without notifying it.
     fn lose_process(&mut self, person: usize) {
         let ids = self.cables.iter();
         let touched: Vec<u64> = ids
@@ -266,7 +265,7 @@ impl World {
             .map(|(id, _)| *id)
             .collect();
         for id in touched {
-            // The process is gone before it could hear of its links' end.
+            // The process is gone before it can be told that its links closed.
             if let Some(cable) = self.cables.get_mut(&id) {
                 cable.ends.iter_mut().filter(|end| end.person == person).for_each(|end| {
                     end.up = false;
@@ -282,7 +281,7 @@ impl World {
         let fails = self.people[person].fails_next;
         let (actions, _) = self.people[person].step(inputs, self.now);
         if fails {
-            // The driver closes every link and starts the machine anew.
+            // The driver closes all links and rebuilds the state machine.
             self.lose_process(person);
             self.feed(person, vec![Input::Started, Input::AddressUp]);
             return;
@@ -312,7 +311,7 @@ impl World {
         }
     }
 
-    /// Moves what every end has to say to the other; whether anything moved.
+    /// Delivers each end's output to the other. Returns true if anything was delivered.
     fn round(&mut self) -> bool {
         let mut moved = false;
         let mut inputs: BTreeMap<usize, Vec<Input>> = BTreeMap::new();
@@ -334,7 +333,7 @@ impl World {
                 }
             }
             if cable.silent.is_some() && !cable.cut {
-                // Who says Bye is through; the other hears nothing of it.
+                // The side that sends Bye is done; the other side does not receive it.
                 for end in cable.ends.iter_mut().filter(|end| end.closing && end.up) {
                     end.up = false;
                     let down = Input::LinkDown { link: LinkId(id) };

@@ -1,4 +1,4 @@
-//! What systems have for clocks beside `std`.
+//! Platform clock facilities that `std` lacks.
 
 #[cfg(any(target_os = "linux", target_os = "android"))]
 mod here {
@@ -12,21 +12,21 @@ mod here {
     };
     use tokio::io::unix::AsyncFd;
 
-    /// Later than any clock says, and a time that the system can set a timer to.
+    /// A time that is never reached but is still a valid timer deadline.
     const FAR_S: i64 = 1 << 40;
 
-    /// The time since the system started, sleep included.
+    /// Returns the time since boot, including suspend.
     pub(in super::super) fn awake_or_asleep() -> Duration {
         let now = clock_gettime(ClockId::Boottime);
         let seconds = u64::try_from(now.tv_sec).unwrap_or(0);
         Duration::new(seconds, u32::try_from(now.tv_nsec).unwrap_or(0))
     }
 
-    /// Calls `jumped` each time when the wall clock was set or the computer has woken.
+    /// Calls `jumped` whenever the wall clock is set or the host resumes from suspend.
     #[expect(deprecated, reason = "sound for what owns its descriptor; what follows it is unsafe")]
     pub(in super::super) async fn each_jump(jumped: impl Fn()) {
         while let Ok(timer) = until_set().and_then(AsyncFd::new) {
-            // It cannot run out, so whatever makes it readable is a jump.
+            // The timer never expires, so it becomes readable only on a jump.
             if timer.readable().await.is_err() {
                 break;
             }
@@ -35,7 +35,7 @@ mod here {
         std::future::pending().await
     }
 
-    /// A timer that the system cancels when the wall clock jumps, which it does after sleep, too.
+    /// Creates a timer that the kernel cancels when the wall clock jumps, including on resume.
     fn until_set() -> io::Result<OwnedFd> {
         let flags = TimerfdFlags::CLOEXEC | TimerfdFlags::NONBLOCK;
         let timer = timerfd_create(TimerfdClockId::Realtime, flags)?;
@@ -52,13 +52,14 @@ mod here {
     use std::sync::OnceLock;
     use std::time::{Duration, Instant};
 
-    /// The time since the first call. Whether it counts sleep is the system's choice.
+    /// Returns the time since the first call. It may or may not include suspend, depending on the
+    /// OS.
     pub(in super::super) fn awake_or_asleep() -> Duration {
         static FIRST: OnceLock<Instant> = OnceLock::new();
         FIRST.get_or_init(Instant::now).elapsed()
     }
 
-    /// Nothing tells here: jumps are noticed at the next look, within a minute.
+    /// This platform has no notification. Jumps are detected by the next poll, within a minute.
     pub(in super::super) async fn each_jump(_jumped: impl Fn()) {
         std::future::pending().await
     }

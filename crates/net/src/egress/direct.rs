@@ -1,4 +1,4 @@
-//! Connections without Tor.
+//! Direct connections, without Tor.
 
 use std::future::Future;
 use std::io;
@@ -19,13 +19,13 @@ pub(super) fn socket(address: &SocketAddr) -> io::Result<TcpSocket> {
     if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }
 }
 
-/// Has what a socket sends leave by the interface that its destination is on.
+/// Binds a socket to the interface on which its destination is on-link.
 pub(super) fn bind_to_interface(
     socket: &TcpSocket,
     address: &SocketAddr,
     usable: &Usable,
 ) -> io::Result<()> {
-    // What is sent to an own address never leaves, by whichever interface.
+    // Traffic to a local address never leaves the host.
     if usable.iter().any(|own| own.ip == address.ip()) {
         return Ok(());
     }
@@ -33,8 +33,8 @@ pub(super) fn bind_to_interface(
     tie(&SockRef::from(socket), interface)
 }
 
-/// Lets a connection go without another packet but the one that says so: what the kernel
-/// still had to send would leave after Safety is on.
+/// Makes the close send only a reset. Otherwise the kernel would transmit buffered data after
+/// Safety is on.
 pub(crate) fn cut(stream: &SockRef<'_>) {
     if let Err(error) = stream.set_linger(Some(Duration::ZERO)) {
         tracing::debug!(%error, "cannot set SO_LINGER to reset a connection");
@@ -43,10 +43,10 @@ pub(crate) fn cut(stream: &SockRef<'_>) {
 
 type Revoked = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// A direct connection that ends by itself when the rules do not let it be any more.
+/// A direct connection that aborts itself when the rules no longer allow it.
 pub(crate) type Direct = Guarded<TcpStream, Rules>;
 
-/// Watches over a direct connection until its place is given back.
+/// The guard of a direct connection. Holds its lease and watches for revocation.
 pub(crate) struct Rules {
     revoked: Revoked,
     is_cut: bool,

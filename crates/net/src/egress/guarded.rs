@@ -1,4 +1,4 @@
-//! A stream that somebody watches over.
+//! A stream wrapper with a guard that can revoke it.
 
 use std::io;
 use std::pin::Pin;
@@ -6,17 +6,18 @@ use std::task::{Context, Poll};
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
-/// Goes with a stream to its end, and may forbid its use before.
+/// A guard that lives as long as its stream and may revoke it earlier.
 pub(crate) trait Guard<S>: Unpin {
-    /// Asked before each reading, and wakes the reader when its answer changes.
+    /// Called before each read. Wakes the reader when the result changes.
     ///
     /// # Errors
-    /// Once the stream may not be used any more.
+    ///
+    /// Once the stream is revoked.
     fn look(&mut self, _stream: &S, _cx: &mut Context<'_>) -> io::Result<()> {
         Ok(())
     }
 
-    /// Whether [`Guard::look`] has forbidden the stream.
+    /// Returns true if [`Guard::look`] has revoked the stream.
     fn has_forbidden(&self) -> bool {
         false
     }
@@ -24,7 +25,7 @@ pub(crate) trait Guard<S>: Unpin {
 
 /// A stream with its guard.
 pub(crate) struct Guarded<S, G> {
-    // Before the guard: that sees the end of it when the stream is closed.
+    // Drop order: the stream is closed before the guard is dropped.
     stream: S,
     guard: G,
 }

@@ -1,4 +1,4 @@
-//! Which of the addresses of one name is spoken with: the first that answers (RFC 8305).
+//! Happy Eyeballs (RFC 8305): races the addresses of a name and uses the first that connects.
 
 use std::future::{Future, poll_fn};
 use std::io;
@@ -7,11 +7,10 @@ use std::pin::Pin;
 use std::task::Poll;
 use std::time::Duration;
 
-/// An address that says nothing for so long is not waited for alone any more.
+/// The delay before the next address is tried in parallel.
 const HEAD_START: Duration = Duration::from_millis(250);
 
-/// The addresses of a name as they are tried: in the order that the resolver gave, one family
-/// after the other in turn.
+/// Interleaves the address families, preserving the resolver's order within each.
 pub(super) fn in_turn(addresses: &[SocketAddr]) -> Vec<SocketAddr> {
     let first = addresses.first().is_some_and(SocketAddr::is_ipv4);
     let (firsts, others): (Vec<&SocketAddr>, Vec<&SocketAddr>) =
@@ -20,11 +19,11 @@ pub(super) fn in_turn(addresses: &[SocketAddr]) -> Vec<SocketAddr> {
     pairs.flatten().flatten().map(|address| **address).collect()
 }
 
-/// Connects with one address after the other, each beside those that have not answered yet,
-/// and lets go of all others when one does.
+/// Starts staggered connection attempts and returns the first that succeeds, cancelling the rest.
 ///
 /// # Errors
-/// What says most of why none answers; `NotFound` without an address.
+///
+/// The most informative error if all fail; `NotFound` without an address.
 pub(super) async fn first_of<T, F: Future<Output = io::Result<T>>>(
     addresses: Vec<SocketAddr>,
     connect: impl Fn(SocketAddr) -> F,
@@ -58,7 +57,7 @@ pub(super) async fn first_of<T, F: Future<Output = io::Result<T>>>(
     }
 }
 
-/// Whether an error only says that this machine has no such network, as most have no IPv6.
+/// Returns true if the error only means that this host has no such network, as is common for IPv6.
 fn is_without_way(error: &io::Error) -> bool {
     matches!(
         error.kind(),
@@ -86,8 +85,8 @@ mod tests {
         assert_eq!(in_turn(&[]), []);
     }
 
-    /// By the last number of the address: it refuses, answers after so many hundreds of
-    /// milliseconds, or says nothing.
+    /// The last octet selects the behaviour: hang, fail, or connect after that many hundred
+    /// milliseconds.
     async fn connect(address: SocketAddr) -> io::Result<SocketAddr> {
         match address.ip().to_string().rsplit('.').next().expect("IPv4") {
             "0" => std::future::pending().await,
@@ -106,7 +105,7 @@ mod tests {
         for (all, answers, after) in [
             ("10.0.0.0 10.0.0.0 10.0.0.5", "10.0.0.5", 1_000),
             ("10.0.0.1 10.0.0.2 10.0.0.5", "10.0.0.5", 500),
-            // One that began earlier may still be the first.
+            // An earlier attempt can still win.
             ("10.0.0.6 10.0.0.5", "10.0.0.6", 600),
             ("10.0.0.9 10.0.0.5", "10.0.0.5", 750),
         ] {

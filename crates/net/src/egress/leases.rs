@@ -1,4 +1,4 @@
-//! Which direct connections there are.
+//! Registry of direct connections.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
@@ -8,21 +8,21 @@ use tokio::sync::watch;
 
 use super::Outlet;
 
-/// What a direct connection is between.
+/// The endpoints of a direct connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Ends {
-    /// A question to the system's resolver.
+    /// A query to the system resolver.
     Resolver,
-    /// A socket that listens on every interface there is.
+    /// A wildcard listener.
     Listener,
     Addresses {
-        /// `None` while the system has not chosen one.
+        /// `None` until the OS has chosen the source address.
         local: Option<IpAddr>,
         remote: SocketAddr,
     },
 }
 
-/// All of them.
+/// All active leases.
 #[derive(Debug)]
 pub(super) struct Leases(watch::Sender<Entries>);
 
@@ -39,7 +39,7 @@ impl Default for Leases {
 }
 
 impl Leases {
-    /// Returns when there is none like this.
+    /// Waits until no lease matches the predicate.
     pub(super) async fn wait_until_none(&self, is_meant: impl Fn(&Ends) -> bool) {
         let mut entries = self.0.subscribe();
         let none = |entries: &Entries| !entries.open.values().any(&is_meant);
@@ -47,8 +47,8 @@ impl Leases {
     }
 }
 
-/// A place among the direct connections, given back when dropped. Whoever holds it lets go
-/// of the socket first.
+/// The registration of a direct connection, released on drop. The holder must close the socket
+/// first.
 pub(crate) struct Lease {
     outlet: Arc<Outlet>,
     number: u64,
@@ -70,7 +70,7 @@ impl Lease {
         &self.ends
     }
 
-    /// The system has chosen this address for it.
+    /// Records the source address chosen by the OS.
     pub(super) fn is_from(&mut self, ip: IpAddr) {
         if let Ends::Addresses { local, .. } = &mut self.ends {
             *local = Some(ip);
@@ -81,7 +81,7 @@ impl Lease {
         });
     }
 
-    /// Returns when the rules do not let the connection be any more.
+    /// Waits until the rules no longer allow the connection.
     // req: TOR-12
     pub(crate) async fn revoked(&self) {
         let mut strict = self.outlet.strict.subscribe();
@@ -94,7 +94,7 @@ impl Lease {
                 _ = strict.changed() => {}
                 changed = usable.changed() => {
                     if changed.is_err() {
-                        // Discovery has ended, and with it the node.
+                        // Discovery has stopped, so the node is shutting down.
                         let _outlet_is_ours = strict.changed().await;
                     }
                 }

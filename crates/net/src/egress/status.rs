@@ -1,4 +1,4 @@
-//! Brings about what the user wants of Safety, and says how it stands.
+//! Applies the requested Safety state and publishes the actual one.
 
 use std::collections::BTreeMap;
 use std::future::pending;
@@ -14,10 +14,10 @@ use tortalk_tor::socks::ConnectError;
 use super::{Outlet, Route, Safety};
 use crate::safety::{Shown, Wanted};
 
-/// Relays whose way is remembered; a user has far fewer.
+/// Maximum relays whose route is recorded. A user has far fewer.
 const RELAYS_MAX: usize = 64;
 
-/// What was noticed of connections.
+/// The recorded relay routes and the last connection error.
 #[derive(Debug, Default)]
 pub(super) struct Notes {
     relays: BTreeMap<Authority, Way>,
@@ -25,7 +25,7 @@ pub(super) struct Notes {
 }
 
 impl Outlet {
-    /// Follows the user until the engine has ended.
+    /// Applies the user's requests until the engine stops.
     pub async fn serve(
         self: Arc<Self>,
         mut wanted: watch::Receiver<Wanted>,
@@ -46,12 +46,13 @@ impl Outlet {
                     let are_new = self.circuits.send_if_modified(|known| {
                         core::mem::replace(known, circuits) != circuits
                     });
-                    // Whoever wants Safety, also once more, may have mended what kept Tor.
+                    // A repeated request for Safety may mean that the user has fixed what blocked
+                    // Tor.
                     if now && !are_new && let Some(tor) = self.tor_now() {
                         tor.look_again();
                     }
                     if core::mem::replace(&mut on, now) != now {
-                        // In place of the last one, which may still have been closing things.
+                        // Cancel the previous switch, which may still be closing connections.
                         switching = Box::pin(self.switch(now));
                     }
                 }
@@ -64,7 +65,7 @@ impl Outlet {
         }
     }
 
-    /// Rises each time that every connection through Tor is to begin anew.
+    /// Subscribes to a counter that increases whenever all Tor connections must restart.
     pub(crate) fn circuits(&self) -> watch::Receiver<u64> {
         self.circuits.subscribe()
     }
@@ -87,7 +88,7 @@ impl Outlet {
         });
     }
 
-    /// This machine is on these networks.
+    /// Records the networks this host is attached to.
     pub fn note_networks(&self, networks: &[Network]) {
         let networks: Vec<_> = networks.iter().map(NetworkLine::from).collect();
         self.networks.send_if_modified(|known| {
@@ -97,12 +98,12 @@ impl Outlet {
         });
     }
 
-    /// The networks that this machine is on, now and after each change.
+    /// Subscribes to the networks this host is attached to.
     pub(crate) fn networks(&self) -> watch::Receiver<Vec<NetworkLine>> {
         self.networks.subscribe()
     }
 
-    /// A relay was reached on this route.
+    /// Records the route by which a relay was reached.
     pub(super) fn note_way(&self, relay: &Authority, route: Route) {
         let way = match (route, relay.host()) {
             (Route::Tor, RelayHost::Onion(_)) => Way::Onion,
@@ -118,7 +119,7 @@ impl Outlet {
         });
     }
 
-    /// A connection through Tor has failed.
+    /// Records a failed connection through Tor.
     pub(super) fn note_error(&self, error: &ConnectError) {
         let line = Some(error.to_string());
         self.notes.send_if_modified(|notes| {

@@ -18,7 +18,7 @@ use tortalk_tor::state::State;
 use super::*;
 use crate::safety::Switch;
 
-/// Nothing here takes longer, also on a machine that is busy.
+/// A generous timeout, even for a busy host.
 const DEADLINE: Duration = Duration::from_secs(30);
 
 fn outlet(safety: bool) -> Arc<Outlet> {
@@ -29,7 +29,7 @@ fn relay(name: &str) -> Authority {
     Authority::new(RelayHost::Name(name.to_owned()), 8_443).expect("an authority")
 }
 
-/// An outlet that uses the interfaces of the test's own network.
+/// Creates an egress that uses the test namespace's interfaces.
 fn in_namespace(safety: bool) -> (Arc<Outlet>, watch::Sender<Usable>) {
     let outlet = outlet(safety);
     namespace::wait_until_up();
@@ -58,7 +58,7 @@ async fn with_safety_on_all_that_is_far_goes_through_tor() {
     assert_eq!(routes(&outlet), [Direct; 5]);
 }
 
-/// Somebody at `127.0.0.1` who swallows every packet, and somebody at `::1`, on one port.
+/// Binds one port twice: a black hole on `127.0.0.1` and a working listener on `::1`.
 fn silent_and_awake() -> (socket2::Socket, std::net::TcpStream, std::net::TcpListener) {
     loop {
         let silent = socket2::Socket::new(socket2::Domain::IPV4, socket2::Type::STREAM, None);
@@ -71,7 +71,7 @@ fn silent_and_awake() -> (socket2::Socket, std::net::TcpStream, std::net::TcpLis
             Err(error) if error.kind() == io::ErrorKind::AddrInUse => continue,
             Err(error) => panic!("there is IPv6 on loopback: {error}"),
         };
-        // There is room for one who is not accepted; who comes later is not answered.
+        // Fill the backlog of one, so that later connections get no answer.
         let only = std::net::TcpStream::connect(address).expect("the first one");
         return (silent, only, awake);
     }
@@ -98,7 +98,7 @@ async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_
 #[tokio::test]
 async fn without_tor_nothing_far_is_dialled_in_another_way() {
     let outlet = outlet(true);
-    // Nobody would answer there, which would take seconds.
+    // A real attempt would take seconds to time out.
     let (far, credentials) = (relay("198.51.100.1"), Credentials::draw());
     let dialling = outlet.connect(&far, &credentials);
     let refused = timeout(Duration::from_secs(1), dialling).await.expect("at once").err();
@@ -164,7 +164,7 @@ async fn who_wants_safety_again_has_tor_looked_for_at_once() {
     let settings = Settings::parse("[server]\nsafety_mode = true").unwrap();
     let (switch, wanted, show) = Switch::new(&settings);
     tokio::spawn(Arc::clone(&outlet).serve(wanted, show));
-    // By itself it would wait twice as long each time: more than four minutes together.
+    // With exponential backoff alone this would take over four minutes.
     let looks = async {
         for _ in 0..9 {
             drop(not_tor.accept().await.unwrap());
@@ -194,7 +194,7 @@ async fn whoever_tells_how_tor_is_rests_until_that_changes() {
     let woken = Arc::new(Woken(AtomicBool::new(false)));
     let waker = Waker::from(Arc::clone(&woken));
     assert!(telling.as_mut().poll(&mut Context::from_waker(&waker)).is_pending());
-    // Who has had a long turn is woken after the others.
+    // A task that has used up its budget is woken only after a yield.
     yield_now().await;
     assert!(!woken.0.load(Ordering::Relaxed), "it goes round and round");
 }
@@ -233,7 +233,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
         let (mut other_end, _) = listener.accept().await.unwrap();
         relay.write_all(b"before").await.unwrap();
         other_end.read_exact(&mut [0; 6]).await.unwrap();
-        // Nobody trusts this network: only loopback is left.
+        // This network is untrusted, so only loopback remains.
         namespace::wait_until_up();
         usable.send_replace(Usable::with_safety(
             tortalk_discovery::interfaces::all().expect("interfaces"),
@@ -243,7 +243,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
         timeout(DEADLINE, outlet.switch(true)).await.unwrap();
         let ended = reading.await.unwrap().unwrap_err();
         assert_eq!(ended.kind(), io::ErrorKind::ConnectionAborted);
-        // No polite end, which would take packets that come later.
+        // Expect a reset. A graceful close would send packets later.
         let end = other_end.read(&mut [0; 1]).await.unwrap_err();
         assert_eq!(end.kind(), io::ErrorKind::ConnectionReset);
         let again = outlet.connect(&authority, &Credentials::draw()).await.err();

@@ -1,4 +1,4 @@
-//! When this node has a Tor.
+//! Starts and stops Tor as needed.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use tortalk_tor::{Near, Options, Tor};
 
 use super::Outlet;
 
-/// How it stands with Tor.
+/// The state of Tor and of the onion service.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct TorShown {
     pub(super) state: State,
@@ -24,33 +24,35 @@ impl Default for TorShown {
 }
 
 impl Outlet {
-    /// A relay of the user's own is an onion service, or none is any more: then Tor is used
-    /// with Safety off too.
+    /// Records if one of the user's own relays is an onion service. If so, Tor is used even with
+    /// Safety off.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime.
     pub fn has_onion_relay(&self, has: bool) {
         self.onion_relay.send_if_modified(|known| core::mem::replace(known, has) != has);
         self.look_after_tor();
     }
 
-    /// The Tor that is in use, now and after each change.
+    /// Subscribes to the Tor in use.
     pub(crate) fn tor(&self) -> watch::Receiver<Option<Tor>> {
         self.tor.subscribe()
     }
 
-    /// Ends when Tor, which did not work, does.
+    /// Waits until Tor goes from not working to working.
     pub(crate) async fn tor_returns(&self) {
         let mut shown = self.tor_shown.subscribe();
         let works = |shown: &TorShown| matches!(shown.state, State::Working { .. });
-        // The sender lives as long as this does.
+        // The sender lives as long as `self`.
         let _never = shown.wait_for(|shown| !works(shown)).await.map(drop);
         let _never = shown.wait_for(works).await.map(drop);
     }
 
-    /// Starts Tor where it is wanted, and lets go of it where it is not.
+    /// Starts Tor if it is needed and stops it otherwise.
     ///
     /// # Panics
+    ///
     /// Outside a tokio runtime.
     pub fn look_after_tor(&self) {
         if !self.has_network() {
@@ -98,7 +100,7 @@ impl Outlet {
         Tor::start(Options { near: self.near(), ..self.options.borrow().clone() })
     }
 
-    /// Where a Tor may be that the settings name.
+    /// Returns the predicate for addresses at which a configured Tor may be contacted.
     fn near(&self) -> Near {
         let usable = self.usable();
         Near::new(move |ip| {
@@ -107,7 +109,7 @@ impl Outlet {
         })
     }
 
-    /// Ends the Tor that is in use, for good.
+    /// Stops the Tor in use at shutdown.
     pub async fn stop_tor(&self) {
         let tor = self.tor.send_replace(None);
         if let Some(tor) = tor {
@@ -115,7 +117,7 @@ impl Outlet {
         }
     }
 
-    /// Says how it stands with whichever Tor is in use.
+    /// Publishes the state of the Tor currently in use.
     pub(super) async fn tell_tor_state(self: Arc<Self>) {
         let mut tor = self.tor.subscribe();
         let told = Arc::downgrade(&self);

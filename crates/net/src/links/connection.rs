@@ -24,14 +24,14 @@ use super::{DialError, LinkOrder, Links, Orders, WAITING_BYTES_MAX};
 use crate::egress::{Connected, Lease, cut};
 use crate::event::NetEvent;
 
-/// Read at once from somebody who is not known yet.
+/// The read buffer size before the peer is authenticated.
 const FIRST_READ_BYTES: usize = 2 * 1024;
-/// Read at once from a peer.
+/// The read buffer size for an authenticated peer.
 const READ_BYTES: usize = 64 * 1024;
-/// What is queued when a link is closed gets this long to leave.
+/// The timeout for flushing queued output when a link closes.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
 
-/// Starts a connection that came in.
+/// Starts an inbound connection.
 pub(super) fn accept(links: &Arc<Links>, connected: Connected, way: Way, ticket: Ticket) {
     let (me, within) = (links.me(), auth_within(&connected));
     let own = me.instance_id;
@@ -40,7 +40,7 @@ pub(super) fn accept(links: &Arc<Links>, connected: Connected, way: Way, ticket:
     start(links, connected, way, (own, link), Some(ticket), None);
 }
 
-/// Starts a connection that was dialled; `up` learns what becomes of it.
+/// Starts an outbound connection. `up` receives the handshake result.
 pub(super) fn initiate(
     links: &Arc<Links>,
     connected: Connected,
@@ -57,7 +57,7 @@ pub(super) fn initiate(
     start(links, connected, way, (own, link), None, Some(up));
 }
 
-/// Tor's circuits are slow to answer.
+/// Returns the handshake timeout, which is longer over Tor because circuits are slow.
 pub(super) const fn auth_within(connected: &Connected) -> Duration {
     // req: TOR-51
     if connected.lease.is_none() {
@@ -88,7 +88,7 @@ fn start(
     };
     tokio::spawn(async move {
         driver.run(ticket, up, lease.as_ref()).await;
-        // The socket is closed by now, so that its place is free.
+        // The socket is closed by now, so the lease can be released.
         drop(lease);
         drop(token);
     });
@@ -101,33 +101,33 @@ struct Driver {
     links: Arc<Links>,
     id: LinkId,
     stream: Stream,
-    /// What we are called on it.
+    /// Our instance id on this link.
     own: InstanceId,
     connection: Connection,
     way: Way,
-    /// What is on its way to the engine; nothing is read meanwhile.
+    /// A pending delivery to the engine. Reading pauses until it completes.
     handing: Option<Handing>,
-    /// The peer sent what is no frame.
+    /// The peer sent a malformed frame.
     faulty: bool,
 }
 
-/// How a connection ends.
+/// The way a connection closes.
 enum End {
-    /// What is in the output may still leave.
+    /// After flushing the output.
     Flush,
-    /// At once.
+    /// Immediately.
     Now,
-    /// At once, and without another packet.
+    /// Immediately, without sending another packet.
     Cut,
 }
 
-/// Tells the engine that a link has ended.
+/// Notifies the engine that a link has closed.
 async fn tell_end(links: &Links, link: LinkId, handing: Option<Handing>, faulty: bool) {
-    // Frames that came before the end count, and the end comes after them.
+    // Deliver the frames received before the close first.
     if let Some(handing) = handing {
         handing.await;
     }
-    // An engine that is gone needs no word of it.
+    // The engine may have stopped.
     if faulty {
         let fault = tortalk_mesh::Input::PeerFault { link };
         let _ended = links.to_engine.send(NetEvent::Mesh(fault)).await;
@@ -180,7 +180,7 @@ impl Driver {
         }
     }
 
-    /// Runs the handshake. Ends within the time that the link machine allows.
+    /// Runs the handshake, bounded by the link state machine's timeout.
     async fn authenticate(&mut self) -> Result<PeerAuth, DialError> {
         let mut buffer = vec![0; FIRST_READ_BYTES];
         let mut moves = self.links.clock.moves();
@@ -205,7 +205,8 @@ impl Driver {
                     }
                     let now = self.links.clock.mono();
                     if let Err(error) = self.connection.receive(&buffer[..read], now) {
-                        // A version list is all that may be waiting for a stranger.
+                        // The only output that can be pending for an unauthenticated peer is a
+                        // version list.
                         let _slow = tokio::time::timeout(FLUSH_MAX, self.flush()).await;
                         return Err(dial_error(error));
                     }
@@ -237,11 +238,11 @@ impl Driver {
             handshake_hash,
             way: self.way,
         };
-        // A closed channel shows again as orders that never come.
+        // If the engine has stopped, the closed command channel reports it.
         let _stopped = self.links.to_engine.send(up).await;
     }
 
-    /// Everything between a link's beginning and its end.
+    /// Runs an established link until it closes.
     async fn converse(&mut self, orders: &mut mpsc::UnboundedReceiver<LinkOrder>) -> End {
         let mut buffer = vec![0; READ_BYTES];
         let mut moves = self.links.clock.moves();
@@ -302,7 +303,7 @@ impl Driver {
         }
     }
 
-    /// Does what the engine says, all of it that is there.
+    /// Executes all queued commands from the engine.
     fn obey(
         &mut self,
         first: Option<LinkOrder>,
@@ -324,7 +325,7 @@ impl Driver {
                     self.connection.close(reason);
                     return Some(End::Flush);
                 }
-                // The engine has forgotten this link.
+                // The engine has dropped this link.
                 None => return Some(End::Flush),
             }
             match orders.try_recv() {
@@ -336,7 +337,7 @@ impl Driver {
     }
 
     fn admit(&mut self) -> Result<(), CloseReason> {
-        // Asked of the socket itself: the runtime may not know yet that something is there.
+        // Peek at the socket directly, because the runtime may not have seen the readiness yet.
         let mut first = [MaybeUninit::uninit()];
         let waiting = SockRef::from(&self.stream).peek(&mut first).is_ok_and(|len| len > 0);
         // Any early byte is a fault, so its value does not matter.
@@ -361,7 +362,7 @@ impl Driver {
         if reason.allows_flush() { End::Flush } else { End::Now }
     }
 
-    /// Puts the frames that are there on their way to the engine.
+    /// Starts delivering the decoded frames to the engine.
     fn hand_over_frames(&mut self) {
         let Some(received) = self.connection.take_frames() else { return };
         let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));
@@ -370,13 +371,13 @@ impl Driver {
             let permits = u32::try_from(weight).expect("less than the room there is");
             let room = Arc::clone(&links.room).acquire_many_owned(permits).await;
             let room = room.expect("the semaphore is never closed");
-            // A closed channel shows again as orders that never come.
+            // If the engine has stopped, the closed command channel reports it.
             let _stopped =
                 links.to_engine.send(NetEvent::Frames { link, frames, weight, _room: room }).await;
         }));
     }
 
-    /// Writes what the socket takes now.
+    /// Writes as much as the socket accepts without blocking.
     fn write(&mut self) -> io::Result<()> {
         match self.stream.try_write(self.connection.output()) {
             Ok(written) => {
@@ -388,9 +389,8 @@ impl Driver {
         }
     }
 
-    /// Writes everything that is left, says that no more comes, and reads until
-    /// the peer has closed too: an unread byte would make the kernel take back
-    /// what was written.
+    /// Writes the remaining output, shuts down the write side and reads until EOF. Closing with
+    /// unread data would make the kernel discard what was written.
     async fn flush(&mut self) {
         let left = self.connection.take_output();
         if self.stream.write_all(&left).await.is_err() || self.stream.shutdown().await.is_err() {
@@ -407,7 +407,7 @@ impl Driver {
     }
 }
 
-/// Never returns for a connection that holds no place.
+/// Waits for eviction. Stays pending without a ticket.
 async fn evicted(ticket: &mut Option<Ticket>) {
     match ticket {
         Some(ticket) => ticket.evicted().await,
@@ -415,7 +415,7 @@ async fn evicted(ticket: &mut Option<Ticket>) {
     }
 }
 
-/// Never returns for a connection that needs no leave.
+/// Waits for the lease to be revoked. Stays pending without a lease.
 async fn revoked(lease: Option<&Lease>) {
     match lease {
         Some(lease) => lease.revoked().await,
@@ -423,7 +423,7 @@ async fn revoked(lease: Option<&Lease>) {
     }
 }
 
-/// Never returns while nothing is on its way.
+/// Waits for the pending delivery. Stays pending if there is none.
 async fn handed(handing: &mut Option<Handing>) {
     match handing {
         Some(handing) => handing.await,

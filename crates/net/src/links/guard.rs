@@ -1,9 +1,8 @@
-//! Who may be in the middle of a handshake at our listener.
+//! Limits concurrent inbound handshakes.
 //!
-//! Nothing is known about whoever has just connected, so their number is bounded
-//! and it is always the newest that gets a place: sockets that are only held
-//! open take nobody's. The place is taken from whichever source holds most, so
-//! one source cannot crowd out another.
+//! Unauthenticated connections are bounded, and the newest is always admitted, so idle sockets
+//! cannot block others. Eviction hits the source with the most slots, so one source cannot crowd
+//! out another.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv6Addr};
@@ -20,20 +19,20 @@ pub(super) struct Guard {
 
 #[derive(Debug, Default)]
 struct Entries {
-    /// Numbers only grow, so the first of a source is its oldest.
+    /// Ids increase, so a source's first entry is its oldest.
     last: u64,
     open: BTreeMap<u64, (Source, oneshot::Sender<()>)>,
 }
 
-/// What counts as one source: a host, or in IPv6 the network that a host can
-/// take addresses from as it likes.
+/// The unit of accounting: one host or, in IPv6, the /64 from which a host can pick addresses
+/// freely.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Source(IpAddr);
 
 impl Source {
     fn of(ip: IpAddr) -> Self {
         match ip.to_canonical() {
-            // On one link everybody has the same prefix.
+            // All hosts on a link share the link-local prefix.
             IpAddr::V6(v6) if !v6.is_unicast_link_local() && !v6.is_loopback() => {
                 let prefix = u128::from(v6) & !u128::from(u64::MAX);
                 Self(Ipv6Addr::from(prefix).into())
@@ -44,7 +43,7 @@ impl Source {
 }
 
 impl Guard {
-    /// Gives a place to a new connection, where necessary an older one's.
+    /// Admits a new connection, evicting an older one if necessary.
     pub(super) fn admit(&self, ip: IpAddr) -> Ticket {
         let source = Source::of(ip);
         let mut entries = self.lock();
@@ -81,12 +80,12 @@ impl Entries {
 
     fn evict_oldest_of(&mut self, source: Source) {
         let oldest = self.open.iter().find(|(_, (other, _))| *other == source).map(|(id, _)| *id);
-        // Dropping the sender is what the ticket's holder sees.
+        // Dropping the sender notifies the ticket's holder.
         oldest.and_then(|id| self.open.remove(&id));
     }
 }
 
-/// A place among the handshakes in progress, given back when dropped.
+/// A handshake slot, released on drop.
 #[derive(Debug)]
 pub(super) struct Ticket {
     guard: Guard,
@@ -95,7 +94,7 @@ pub(super) struct Ticket {
 }
 
 impl Ticket {
-    /// Waits until the place was given to someone else.
+    /// Waits until the slot is evicted.
     pub(super) async fn evicted(&mut self) {
         let _dropped = (&mut self.evicted).await;
     }

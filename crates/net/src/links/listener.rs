@@ -1,8 +1,8 @@
 //! The listening sockets.
 //!
-//! With Safety off there is one for all interfaces, unless the user has named some. Then, and
-//! with Safety on, each usable address has its own: where nobody may come in, the system
-//! answers as for any closed port.
+//! With Safety off there is a wildcard socket, unless the user has named interfaces. In that case,
+//! and with Safety on, each usable address has its own socket, so the port appears closed
+//! everywhere else.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -24,29 +24,28 @@ use crate::egress::{Connected, Lease};
 
 /// The port that is tried first when the user chose none.
 pub const DEFAULT_PORT: u16 = 45_454;
-/// Connections that the kernel keeps for us.
+/// The listen backlog.
 const BACKLOG: i32 = 128;
-/// How often a port that is free in IPv4 may turn out to be taken in IPv6.
+/// Attempts to find a port that is free in both IPv4 and IPv6.
 const TRIES: usize = 16;
-/// An address that cannot be listened on is tried again after this: a new one of IPv6 is
-/// not ready at once.
+/// The retry delay after a failed bind. A new IPv6 address is not ready immediately.
 const AGAIN: Duration = Duration::from_secs(2);
 
-/// Which TCP port links come in on.
+/// The TCP port for inbound links.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Port {
-    /// 45454 where it is free, any other where not.
+    /// 45454 if it is free, otherwise any free port.
     #[default]
     Usual,
-    /// This one or none; 0 takes any that is free.
+    /// Exactly this port; 0 means any free port.
     Exactly(u16),
 }
 
-/// Why nothing listens.
+/// An error binding the listening sockets.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ListenError {
-    /// The chosen port is somebody else's.
+    /// The chosen port is in use.
     #[error(
         "port {port} is in use: choose another in settings.toml, or unset it to use any free port"
     )]
@@ -54,41 +53,41 @@ pub enum ListenError {
         /// The port.
         port: u16,
     },
-    /// The chosen port is for the system.
+    /// The chosen port is privileged.
     #[error("port {port} is privileged: choose 1024 or higher in settings.toml")]
     Denied {
         /// The port.
         port: u16,
     },
-    /// The system does not let us listen.
+    /// Any other OS error.
     #[error(
         "cannot listen for connections ({0}): check that this program is allowed to use the network"
     )]
     Io(io::Error),
 }
 
-/// The sockets of one port, in IPv4 and where there is IPv6 also in that.
+/// The sockets for one port: IPv4 and, if available, IPv6.
 #[derive(Debug)]
 pub struct Listeners {
     sockets: Vec<StdListener>,
     port: u16,
 }
 
-/// Where the first sockets listen.
+/// The addresses to bind at startup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum First {
     /// On all interfaces.
     Everywhere,
-    /// On this machine alone, until it is known which interfaces are usable.
+    /// On loopback only, until the usable interfaces are known.
     Here,
 }
 
-/// Where they listen with Safety off.
+/// The interfaces to listen on with Safety off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reach {
     /// On all interfaces.
     Everywhere,
-    /// On those alone that the user has named.
+    /// Only on the interfaces that the user has named.
     Named,
 }
 
@@ -156,8 +155,8 @@ impl Listeners {
         Ok(Self { sockets, port })
     }
 
-    /// Accepts until the node ends. Whoever comes in over an interface that was
-    /// not chosen is sent away without a byte.
+    /// Accepts connections until shutdown. Connections on an interface that was not chosen are
+    /// closed without sending anything.
     pub fn start(self, links: &Arc<Links>, reach: Reach) -> io::Result<JoinHandle<()>> {
         let (links, tasks) = (Arc::clone(links), BTreeMap::new());
         let guard = links.guard.clone();
@@ -169,11 +168,12 @@ impl Listeners {
     }
 }
 
-/// Where one socket listens.
+/// The binding of one listening socket.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Place {
     address: SocketAddr,
-    /// Whoever comes by another one is not heard, though it be at this address.
+    /// The interface the socket is bound to. Packets on other interfaces are ignored, even for this
+    /// address.
     interface: Option<Interface>,
 }
 
@@ -183,7 +183,7 @@ impl From<SocketAddr> for Place {
     }
 }
 
-/// The sockets that are open, each with the task that accepts on it.
+/// The open listening sockets and their accept tasks.
 struct Open {
     links: Arc<Links>,
     port: u16,
@@ -193,7 +193,7 @@ struct Open {
 }
 
 impl Open {
-    /// Sees to it that exactly those are open that may be, until the node ends.
+    /// Keeps exactly the allowed sockets open until shutdown.
     async fn follow(mut self) {
         let links = Arc::clone(&self.links);
         let mut strict = links.outlet().strict();
@@ -230,7 +230,7 @@ impl Open {
         }
     }
 
-    /// What to listen on while only these interfaces may be used.
+    /// Returns the bindings to use when only these interfaces are allowed.
     // req: TOR-11
     fn own_addresses(&self, usable: &[Interface]) -> BTreeSet<Place> {
         let loopback = usable.iter().find(|found| found.kind == InterfaceKind::Loopback);
@@ -241,7 +241,7 @@ impl Open {
                 places.insert(address.into());
                 continue;
             }
-            // This machine itself comes by loopback.
+            // Connections from this host arrive on loopback.
             for by in [Some(interface), loopback].into_iter().flatten() {
                 places.insert(Place { address, interface: Some(by.clone()) });
             }
@@ -249,12 +249,12 @@ impl Open {
         places
     }
 
-    /// Closes and opens. Returns whether all of them are open now.
+    /// Closes and opens sockets to match `wanted`. Returns true if all are open.
     async fn open_exactly(&mut self, wanted: &BTreeSet<Place>) -> bool {
         let others = self.tasks.extract_if(.., |place, _| !wanted.contains(place));
         for (_, task) in others.collect::<Vec<_>>() {
             task.abort();
-            // The port is free when the task is gone.
+            // The port is free once the task has ended.
             let _aborted = task.await;
         }
         for place in wanted {
@@ -274,18 +274,19 @@ impl Open {
     }
 
     fn accept_at(&mut self, place: Place, listener: TcpListener) {
-        // Whoever is on another network with such an address could come in.
+        // A socket without an interface could accept connections from another network with the same
+        // addresses.
         let is_open = place.interface.is_none() && !place.address.ip().is_loopback();
         let lease = if is_open { self.links.outlet().listen() } else { None };
         if is_open && lease.is_none() {
-            return; // It was switched over in between; what may be open comes next.
+            return; // Safety was just switched on; the next pass rebinds.
         }
         let accepting = accept(listener, Arc::clone(&self.links), self.guard.clone(), lease);
         self.tasks.insert(place, tokio::spawn(accepting));
     }
 }
 
-/// Never returns where there is nothing to follow any more.
+/// Waits for a change. Stays pending if there is no sender.
 async fn changed(usable: Option<&mut watch::Receiver<Usable>>) {
     if let Some(usable) = usable
         && usable.changed().await.is_ok()
@@ -298,7 +299,7 @@ async fn changed(usable: Option<&mut watch::Receiver<Usable>>) {
 fn bind_one(Place { address, interface }: &Place) -> io::Result<StdListener> {
     let address = *address;
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
-    // After a crash the port would otherwise be taken by its own old links.
+    // Otherwise old connections would block the port after a crash.
     socket.set_reuse_address(true)?;
     if address.is_ipv6() {
         socket.set_only_v6(true)?;
@@ -312,23 +313,23 @@ fn bind_one(Place { address, interface }: &Place) -> io::Result<StdListener> {
     Ok(socket.into())
 }
 
-/// Whether an error says that this family of addresses does not exist here.
+/// Returns true if the error means that the address family is unavailable.
 fn is_without(error: &io::Error) -> bool {
     let family = rustix::io::Errno::AFNOSUPPORT.raw_os_error();
     error.raw_os_error() == Some(family) || error.kind() == io::ErrorKind::AddrNotAvailable
 }
 
 async fn accept(listener: TcpListener, links: Arc<Links>, guard: Guard, lease: Option<Lease>) {
-    // Outlives the listener: its place is free when the port is.
+    // Drop order: the lease is released after the port.
     let (_lease, listener) = (lease, listener);
-    // Who comes earlier waits for a moment.
+    // Earlier connections wait in the backlog.
     links.answering().await;
     loop {
         match listener.accept().await {
             Ok((stream, from)) => admit(&links, &guard, stream, from),
             Err(error) => {
                 tracing::warn!(%error, "cannot accept a connection");
-                // Too many open files end by themselves; a loop would not help.
+                // Descriptor exhaustion is transient. Avoid a busy loop.
                 tokio::time::sleep(Duration::from_millis(20)).await;
             }
         }
@@ -344,7 +345,7 @@ fn admit(links: &Arc<Links>, guard: &Guard, stream: TcpStream, from: SocketAddr)
     if !is_own(from.ip().to_canonical(), &usable.borrow()) {
         links.observed().accepted();
     }
-    // A message is one small write; waiting for more helps nobody.
+    // Disable Nagle's algorithm, since a message is one small write.
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "cannot configure the socket");
     }
@@ -352,17 +353,17 @@ fn admit(links: &Arc<Links>, guard: &Guard, stream: TcpStream, from: SocketAddr)
     connection::accept(links, connected, Way::Address(from), guard.admit(from.ip()));
 }
 
-/// Whether a connection came in at an address of a chosen interface.
+/// Returns true if the connection's local address belongs to a chosen interface.
 fn is_chosen(stream: &TcpStream, interfaces: &[Interface]) -> bool {
     let Ok(local) = stream.local_addr() else { return false };
     let ip = local.ip().to_canonical();
     interfaces.iter().any(|interface| {
-        // All of 127.0.0.0/8 is on the loopback interface, which names one.
+        // The loopback interface lists one address but owns all of 127.0.0.0/8.
         interface.ip == ip || ip.is_loopback() && interface.contains(ip)
     })
 }
 
-/// Whether an address is one of this machine's.
+/// Returns true if the address belongs to this host.
 fn is_own(ip: IpAddr, interfaces: &[Interface]) -> bool {
     ip.is_loopback() || interfaces.iter().any(|interface| interface.ip == ip)
 }

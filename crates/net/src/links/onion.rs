@@ -1,4 +1,4 @@
-//! Links over Tor: with onion services of contacts, and by our own.
+//! Links over Tor: outbound to contacts' onion services, and inbound through ours.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -23,30 +23,30 @@ use zeroize::Zeroizing;
 use super::{DialError, Links, connection};
 use crate::egress::Connected;
 
-/// What whoever comes by our onion service is counted by: all of them together.
+/// The placeholder source that all inbound onion connections share for handshake limits.
 const OVER_TOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
-/// The socket in the private Tor's folder.
+/// The socket's file name in the private Tor's directory.
 #[cfg(unix)]
 const SOCKET_FILE: &str = "links";
-/// The longest path that a Unix socket can have everywhere.
+/// The portable maximum length of a Unix socket path.
 #[cfg(unix)]
 const SOCKET_PATH_MAX: usize = 103;
-/// The answer to the first message of a handshake is shorter.
+/// An upper bound on the response to the first handshake message.
 const ANSWER_BYTES_MAX: usize = 1024;
 
-/// Where an onion service is.
+/// The address of an onion service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Onion {
     /// The Ed25519 public key of the service.
     pub public: [u8; 32],
-    /// Its virtual port.
+    /// The service's virtual port.
     pub port: u16,
 }
 
 impl Links {
-    /// Connects with a contact's onion service and authenticates.
+    /// Connects to a contact's onion service and authenticates.
     ///
-    /// Returns when the link is up or will never be.
+    /// Returns when the link is up or has failed.
     pub async fn dial_onion(
         self: &Arc<Self>,
         onion: Onion,
@@ -59,8 +59,8 @@ impl Links {
         answered.await.unwrap_or(Err(DialError::Stopping))
     }
 
-    /// Whether a node answers at an onion service. It is told nothing but the first message of
-    /// a handshake, which says nothing of whoever sends it.
+    /// Returns true if a node responds at an onion service. Sends only the first handshake message,
+    /// which reveals nothing about the sender.
     pub(crate) async fn is_answered(
         self: &Arc<Self>,
         onion: Onion,
@@ -113,7 +113,7 @@ impl Links {
     }
 }
 
-/// Where Tor hands over what comes by our onion service. Closed when dropped.
+/// The local listener to which Tor forwards our onion service's connections. Closed on drop.
 // req: TOR-41
 pub(crate) struct Door {
     pub(crate) address: PortAddress,
@@ -121,13 +121,13 @@ pub(crate) struct Door {
 }
 
 impl Door {
-    /// For a Tor that this node has started: a socket in its folder, which nobody else can
-    /// open. Where there is none a port of this machine.
+    /// Listens for a private Tor, on a Unix socket in its directory that other users cannot open.
+    /// Falls back to a loopback port.
     pub(crate) async fn in_folder(links: &Arc<Links>, folder: &Path) -> io::Result<Self> {
         #[cfg(unix)]
         {
             let path = folder.join(SOCKET_FILE);
-            // Tor takes no other path.
+            // Tor accepts only paths of printable ASCII without spaces.
             let is_plain = path.as_os_str().as_encoded_bytes().iter().all(u8::is_ascii_graphic);
             if is_plain && path.as_os_str().len() <= SOCKET_PATH_MAX {
                 return Self::at_path(links, &path);
@@ -139,7 +139,7 @@ impl Door {
 
     #[cfg(unix)]
     fn at_path(links: &Arc<Links>, path: &Path) -> io::Result<Self> {
-        // One that a crash has left.
+        // Remove a socket left by a crash.
         match std::fs::remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}
@@ -155,7 +155,7 @@ impl Door {
         Ok(Self { address: PortAddress::Unix(path.to_owned()), task })
     }
 
-    /// For any other Tor: an address that it reaches, as a rule on this machine.
+    /// Listens for an external Tor, on an address that it can reach, usually on this host.
     pub(crate) async fn at(links: &Arc<Links>, address: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind(address).await?;
         let address = PortAddress::Tcp(listener.local_addr()?);
@@ -178,7 +178,7 @@ impl Drop for Door {
     fn drop(&mut self) {
         self.task.abort();
         if let PortAddress::Unix(path) = &self.address {
-            // What stays is replaced by the next one.
+            // A leftover file is replaced by the next listener.
             let _stays = std::fs::remove_file(path);
         }
     }
@@ -192,7 +192,7 @@ async fn take(links: &Arc<Links>, accepted: io::Result<Stream>) {
         }
         Err(error) => {
             tracing::warn!(%error, "cannot accept a connection on the onion service");
-            // Too many open files end by themselves; a loop would not help.
+            // Descriptor exhaustion is transient. Avoid a busy loop.
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     }

@@ -14,10 +14,10 @@ use super::*;
 use crate::egress::Connected;
 use crate::event::NetEvent;
 
-/// Nothing here takes longer, also on a machine that is busy.
+/// A generous timeout, even for a busy host.
 const DEADLINE: Duration = Duration::from_secs(30);
 
-/// One side: its links, and what its engine would be told.
+/// One endpoint: its links and the inputs its engine would receive.
 pub(crate) struct Side {
     pub(crate) links: Arc<Links>,
     inputs: mpsc::Receiver<NetEvent>,
@@ -32,7 +32,7 @@ impl Side {
             device_id: DeviceId::from_bytes([number; 8]),
             instance_id: InstanceId::from_bytes([number; 16]),
         };
-        // Small, so that an engine that does nothing is felt at once.
+        // A small queue, so that an idle engine causes backpressure immediately.
         let (to_engine, inputs) = mpsc::channel(1);
         let (sender, phase) = watch::channel(Phase::Running);
         let outlet = Outlet::new(false, tortalk_tor::Options::default());
@@ -71,7 +71,7 @@ impl Side {
     }
 }
 
-/// Listens for `side` as the node does, without a limit on interfaces.
+/// Listens for `side` like a node, on any interface.
 async fn listen(side: &Side) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -87,7 +87,7 @@ async fn listen(side: &Side) -> SocketAddr {
     address
 }
 
-/// Dials `b` from `a`; `b` lets `a` in.
+/// Dials `b` from `a`, and has `b` admit the link.
 async fn linked(a: &mut Side, b: &mut Side) -> (Orders, Orders) {
     let address = listen(b).await;
     let links = Arc::clone(&a.links);
@@ -100,14 +100,14 @@ async fn linked(a: &mut Side, b: &mut Side) -> (Orders, Orders) {
     (a_orders, b_orders)
 }
 
-/// A person who speaks to the socket directly.
+/// A peer that drives the raw socket.
 struct Puppet {
     stream: TcpStream,
     link: Link,
 }
 
 impl Puppet {
-    /// Dials, and has sent its `Auth`.
+    /// Dials and sends its `Auth`.
     async fn dial(address: SocketAddr) -> Self {
         let me = LinkSelf {
             identity: IdentitySecret::from_seed([1; 32]).into(),
@@ -116,7 +116,7 @@ impl Puppet {
         };
         let link = Link::initiator(me, AUTH_TIMEOUT, MonoMillis(0), &mut OsEntropy);
         let mut puppet = Self { stream: TcpStream::connect(address).await.unwrap(), link };
-        // Otherwise a byte may wait at this end.
+        // Otherwise Nagle's algorithm may hold a byte back.
         puppet.stream.set_nodelay(true).unwrap();
         puppet.write().await;
         let length = puppet.stream.read_u16().await.unwrap();
@@ -132,7 +132,7 @@ impl Puppet {
         self.stream.write_all(&self.link.take_output()).await.unwrap();
     }
 
-    /// How many bytes come until the other side closes.
+    /// Returns the number of bytes received until EOF.
     async fn read_to_end(&mut self) -> usize {
         let mut all = Vec::new();
         let reading = self.stream.read_to_end(&mut all);
@@ -154,12 +154,12 @@ async fn the_engine_is_told_when_a_peer_broke_the_protocol() {
     let orders = side.up().await;
     orders.send(LinkOrder::Admit).unwrap();
     puppet.stream.peek(&mut [0]).await.unwrap();
-    // It was let in. Now a record without a byte.
+    // The link is admitted. Now send an empty record.
     puppet.stream.write_all(&[0, 0]).await.unwrap();
     is_told_of_a_fault(&mut side).await;
     assert!(puppet.read_to_end().await > 0, "an Auth at least");
 
-    // Whoever just goes away has broken nothing.
+    // Simply disconnecting is not a protocol violation.
     let puppet = Puppet::dial(listen(&side).await).await;
     let orders = side.up().await;
     orders.send(LinkOrder::Admit).unwrap();
@@ -173,7 +173,7 @@ async fn a_byte_that_waits_when_somebody_is_let_in_came_too_early() {
     let mut side = Side::new(2);
     let mut puppet = Puppet::dial(listen(&side).await).await;
     let orders = side.up().await;
-    // No await between the two: the connection sees both at once.
+    // No await between the two, so the connection sees both at once.
     puppet.stream.try_write(&[0]).unwrap();
     orders.send(LinkOrder::Admit).unwrap();
     is_told_of_a_fault(&mut side).await;
@@ -213,7 +213,7 @@ async fn a_link_ends_with_the_address_that_it_rests_on() {
     let (interfaces, watched) = watch::channel(Usable::from(loopback.clone()));
     a.links.outlet().follow(watched);
     let (a_orders, _b_orders) = linked(&mut a, &mut b).await;
-    // Another address goes.
+    // Remove an unrelated address.
     let rest = loopback.into_iter().filter(|interface| interface.ip.is_loopback());
     interfaces.send_replace(rest.collect::<Vec<_>>().into());
     a_orders.send(numbered(1)).unwrap();
@@ -235,7 +235,7 @@ async fn whoever_is_dropped_learns_nothing() {
     assert!(a.inputs.try_recv().is_err(), "no link, no word of one");
 }
 
-/// Whom this side recognises, and is recognised by.
+/// Sets the peers with which this side has mutual recognition.
 fn acquaint(side: &Side, others: &[u8]) {
     let me = side.links.me().identity;
     let with = |other: &u8| {
@@ -253,11 +253,11 @@ async fn who_is_seen_by_contacts_alone_shows_itself_by_a_hint_to_none_but_them()
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let address = listen(&b).await;
     acquaint(&a, &[2]);
-    // `b` does not know us, or has a program that knows no tags: it is told nothing.
+    // `b` does not know us, or does not support tags, so it learns nothing.
     let dialled = a.links.dial_for(address, Audience::Contacts).await;
     assert_eq!(dialled, Err(DialError::Unrecognised));
     assert!(b.inputs.try_recv().is_err(), "nobody was authenticated");
-    // It hears our beacon, and dials: so contacts find each other all the same.
+    // `b` receives our beacon and dials, so contacts still find each other.
     let (at_b, at_a) = linked(&mut b, &mut a).await;
     drop((at_a, at_b));
     b.is_down().await;
@@ -302,7 +302,7 @@ async fn a_slow_engine_holds_its_peer_back_and_loses_nothing() {
             assert_eq!(card.card.as_slice()[..4], next.to_be_bytes());
             next += 1;
         }
-        // What is not taken stays with the peer: one input is all that waits here.
+        // Backpressure keeps the rest at the peer. Only one input is queued here.
         assert!(b.inputs.len() <= 1);
     }
 }
@@ -311,7 +311,7 @@ async fn a_slow_engine_holds_its_peer_back_and_loses_nothing() {
 async fn a_peer_that_does_not_read_is_closed() {
     let (mut a, mut b) = (Side::new(1), Side::new(2));
     let (_a_orders, b_orders) = linked(&mut a, &mut b).await;
-    // The engine of `a` takes nothing, so `a` stops reading.
+    // The engine of `a` consumes nothing, so `a` stops reading.
     for number in 0..1_500 {
         b_orders.send(numbered(number)).unwrap();
     }
@@ -326,7 +326,7 @@ async fn too_much_for_a_peer_is_not_kept() {
     for number in 0..FRAMES {
         b_orders.send(numbered(number)).unwrap();
     }
-    // `a` never stops reading: it does not count as stalled.
+    // `a` keeps reading, so it does not count as stalled.
     let read = async {
         let mut read = 0;
         while let NetEvent::Frames { frames, .. } = a.next().await {
@@ -378,7 +378,7 @@ fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
         return namespace::run(NAME);
     }
     let router = Router::start();
-    // The same machine is at the end of another cable, and says it is who it is on the first.
+    // The same host is also on a second link, where it spoofs its address from the first.
     router.plug_in("tb0", "tb1");
     namespace::ip(&["addr", "add", "10.78.0.1/24", "dev", "tb0"]);
     router.run("ip addr add 10.78.0.254/24 dev tb1");
@@ -401,7 +401,7 @@ fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
         while !connects() {
             assert!(started.elapsed() < DEADLINE, "nobody listens on the trusted network");
         }
-        // This machine itself is let in there too.
+        // This host can connect to that address too.
         TcpStream::connect(("10.77.0.1", port)).await.unwrap();
         router.run("ip route add 10.77.0.1 via 10.78.0.1 dev tb1 src 10.77.0.254");
         assert!(!connects());

@@ -1,4 +1,4 @@
-//! Waits that grow.
+//! Reconnect backoff.
 
 use std::time::Duration;
 
@@ -8,9 +8,8 @@ use tortalk_profile::entropy::OsEntropy;
 
 use super::Times;
 
-/// The waits between tries: each twice as long as the one before, drawn from the
-/// upper half of that, so that many who lost the same relay do not all come back
-/// at once.
+/// Exponential backoff with jitter. The delay doubles on each attempt and is scaled by a random
+/// 50–100 %, so that clients do not all reconnect at once.
 #[derive(Debug)]
 pub(super) struct Waits {
     backoff: Backoff,
@@ -24,8 +23,8 @@ impl Waits {
         Self { backoff, steady: times.steady, previous: None }
     }
 
-    /// The wait after something that was up for so long. Long enough, and the
-    /// waits begin anew.
+    /// Returns the delay after a connection that was up for `up`. A stable connection resets the
+    /// backoff.
     pub(super) fn after(&mut self, up: Duration) -> Duration {
         if up >= self.steady {
             self.previous = None;
@@ -33,7 +32,7 @@ impl Waits {
         self.draw()
     }
 
-    /// The next wait.
+    /// Returns the next delay.
     pub(super) fn draw(&mut self) -> Duration {
         let wait = self.backoff.after(self.previous);
         self.previous = Some(wait);

@@ -1,4 +1,4 @@
-//! Calls of one answer: cards and purging.
+//! Unary calls: cards and purges.
 
 use std::sync::Arc;
 
@@ -14,26 +14,26 @@ use super::error::{Fault, malformed, of_status};
 use super::open::Client;
 use super::{Reporter, Times};
 
-/// How often a call is made that the relay has no time for.
+/// Maximum attempts at a call that the relay rate-limits.
 const TRIES: u32 = 5;
 
 pub(super) enum Call {
     PutCard(MailboxKey, CardDrop),
     GetCard(MailboxKey),
-    /// Keys with the mailboxes that their envelopes are for.
+    /// Purge keys with the mailboxes of their envelopes.
     Purge(Vec<(MailboxKey, PurgeKey)>),
 }
 
 pub(super) struct Calls {
     pub(super) client: Client,
     pub(super) reporter: Reporter,
-    /// One for each call that may be open.
+    /// Limits the number of concurrent calls.
     pub(super) turns: Arc<Semaphore>,
     pub(super) times: Times,
 }
 
 impl Calls {
-    /// Makes a call when it is its turn, and tells what came of it.
+    /// Waits for a permit, makes the call and reports the result.
     pub(super) async fn run(self, call: Call) -> Result<(), Fault> {
         let turns = Arc::clone(&self.turns);
         let Ok(_turn) = turns.acquire().await else { return Ok(()) };
@@ -101,7 +101,7 @@ impl Calls {
         Ok(())
     }
 
-    /// Makes a call, again after a wait while the relay is asked too often.
+    /// Makes a call, retrying with backoff while the relay rate-limits it.
     async fn make<T, F>(&self, call: impl Fn(Client) -> F) -> Result<Result<T, Status>, Fault>
     where
         F: Future<Output = Result<tonic::Response<T>, Status>>,

@@ -1,4 +1,4 @@
-//! One connection with a relay that has proved its key.
+//! One connection to an authenticated relay.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,11 +22,11 @@ use super::pull::{PullHandle, PullTask};
 use super::sync::SyncTask;
 use super::{EngineGone, Reporter, Times};
 
-/// Calls of one answer that are open at a time; the relay takes 16 of all kinds.
+/// Maximum concurrent unary calls. The relay allows 16 calls of all kinds.
 const CALLS_MAX: usize = 3;
-/// Streams of mailboxes that are open at a time.
+/// Maximum concurrent pull streams.
 const PULLS_MAX: usize = CALLS_PER_CONNECTION_MAX as usize - CALLS_MAX - 1;
-/// Calls that wait for their turn.
+/// Maximum queued calls.
 const CALLS_WAITING_MAX: usize = 1_024;
 
 pub(super) struct Connection {
@@ -38,8 +38,8 @@ pub(super) struct Connection {
     tasks: JoinSet<Result<(), Fault>>,
     sync: Option<mpsc::Sender<Deposit>>,
     pulls: BTreeMap<MailboxKey, PullHandle>,
-    /// How long a mailbox's next stream waits; a relay that ends each at once
-    /// is not asked without pause.
+    /// The backoff for each mailbox's next stream, which prevents a busy loop if the relay ends
+    /// every stream immediately.
     pull_waits: BTreeMap<MailboxKey, (Waits, Instant)>,
     calls: Arc<Semaphore>,
 }
@@ -61,8 +61,8 @@ impl Connection {
         }
     }
 
-    /// Waits until it has ended by itself, and says why. Nothing is lost when the future
-    /// is dropped; it is not to be asked again afterwards.
+    /// Waits until the connection fails and returns the reason. Cancel safe, but must not be called
+    /// again after it completes.
     pub(super) async fn ended(&mut self) -> Result<RelayDown, EngineGone> {
         loop {
             tokio::select! {
@@ -77,7 +77,7 @@ impl Connection {
         }
     }
 
-    /// Does what the machine wants. Why the connection has to end, if it does.
+    /// Executes an action of the state machine. Returns the reason if the connection must close.
     pub(super) async fn obey(
         &mut self,
         action: RelayAction,
@@ -91,7 +91,7 @@ impl Connection {
 
     async fn act(&mut self, action: RelayAction) -> Result<(), Fault> {
         match action {
-            // These are between the engine and the relays as a whole.
+            // These are handled before they reach a connection.
             RelayAction::Connect { .. } | RelayAction::Disconnect(_) => Ok(()),
             RelayAction::Deposit { envelope, stamp, .. } => {
                 let stamp = StampBytes::try_from(stamp.as_slice());
@@ -130,12 +130,12 @@ impl Connection {
             self.tasks.spawn(task.run());
             sender
         });
-        // Two windows unanswered: the machine holds to one, so this never happens.
+        // Full means two unanswered windows. The state machine keeps to one, so this never happens.
         sync.try_send(deposit).map_err(|_| Fault::Down(RelayDown::Unreachable))
     }
 
     async fn pull(&mut self, mailbox: MailboxKey) -> Result<(), Fault> {
-        // The one that is there ends with its handle.
+        // Dropping the handle ends the existing stream.
         self.pulls.remove(&mailbox);
         self.pulls.retain(|_, pull| !pull.has_ended());
         if self.pulls.len() >= PULLS_MAX {
@@ -159,7 +159,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Nothing for the first stream of a mailbox on this connection.
+    /// Returns the delay before opening a stream, which is zero for a mailbox's first on this
+    /// connection.
     fn pull_wait(&mut self, mailbox: MailboxKey) -> Duration {
         let now = Instant::now();
         let Some((waits, began)) = self.pull_waits.get_mut(&mailbox) else {
@@ -185,8 +186,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Ends all streams from this side and lets the relay answer that, so that
-    /// what was acknowledged counts. No report follows.
+    /// Half-closes all streams and waits for the relay to close them, so that acknowledgements take
+    /// effect. No reports follow.
     pub(super) async fn say_goodbye(mut self) {
         self.sync = None;
         self.pulls.clear();
@@ -197,13 +198,13 @@ impl Connection {
         self.end().await;
     }
 
-    /// Ends at once. No report follows.
+    /// Closes immediately. No reports follow.
     pub(super) async fn end(mut self) {
         self.tasks.shutdown().await;
     }
 }
 
-/// Why the connection has to end now that a part of it has.
+/// Maps a finished task's result to the reason the connection must close, if any.
 fn outcome(done: Result<Result<(), Fault>, JoinError>) -> Result<Option<RelayDown>, EngineGone> {
     match done {
         Ok(Ok(())) => Ok(None),

@@ -1,4 +1,4 @@
-//! Connecting with relays.
+//! Dials relays.
 
 use std::future::Future;
 use std::io;
@@ -17,23 +17,23 @@ pub(crate) type Dialling<'a> = Pin<Box<dyn Future<Output = io::Result<Stream>> +
 
 pub(crate) type Waiting<'a> = Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
 
-/// Connects with a relay. What is dialled is exactly what the relay has to prove
-/// its key for.
+/// Opens connections to relays. The dialled authority is exactly the one for which the relay must
+/// prove its key.
 pub(crate) trait Dialler: Send + Sync {
-    /// Whether a connection there would go through Tor as things stand.
+    /// Returns true if a connection to `authority` would currently use Tor.
     fn is_through_tor(&self, authority: &Authority) -> bool;
 
-    /// Connects, through Tor with these credentials.
+    /// Connects, using these credentials if the route is Tor.
     fn connect<'a>(
         &'a self,
         authority: &'a Authority,
         credentials: &'a Credentials,
     ) -> Dialling<'a>;
 
-    /// Rises each time that every connection through Tor is to begin anew.
+    /// Subscribes to a counter that increases whenever all Tor connections must restart.
     fn circuits(&self) -> watch::Receiver<u64>;
 
-    /// Ends when Tor has begun to work: what it kept waiting is worth a try.
+    /// Waits until Tor starts working, so that blocked connections can be retried.
     fn tor_returns(&self) -> Waiting<'_>;
 }
 
@@ -59,16 +59,16 @@ impl Dialler for Arc<Outlet> {
     }
 }
 
-/// A stream whose end is noticed: when whoever holds it lets go of it.
+/// A stream that signals when it is dropped.
 pub(super) type Watched = Guarded<Stream, Gone>;
 
-/// Tells by its own end, and holds the stream's place until then.
+/// A guard that signals on drop, and holds the stream's slot until then.
 #[expect(dead_code, reason = "dropping it tells, and frees the place")]
 pub(super) struct Gone(oneshot::Sender<()>, Option<Place>);
 
 impl Guard<Stream> for Gone {}
 
-/// The stream, and what ends with an error when it is gone.
+/// Wraps a stream and returns a receiver that fails when the stream is dropped.
 pub(super) fn watch_end(stream: Stream, place: Option<Place>) -> (Watched, oneshot::Receiver<()>) {
     let (sender, gone) = oneshot::channel();
     (Watched::new(stream, Gone(sender, place)), gone)

@@ -1,4 +1,4 @@
-//! What a failed call means.
+//! Classifies failed calls.
 
 use std::error::Error;
 use std::io;
@@ -8,7 +8,7 @@ use tortalk_mesh::relay::RelayDown;
 
 use super::EngineGone;
 
-/// Why a task of a connection has ended it.
+/// The reason a task ended its connection.
 pub(super) enum Fault {
     Down(RelayDown),
     EngineGone,
@@ -26,17 +26,15 @@ impl From<EngineGone> for Fault {
     }
 }
 
-/// A message of the relay that breaks the protocol.
+/// Maps a malformed relay message to a protocol error.
 pub(super) fn malformed(_: tortalk_rpc::BodyError) -> Fault {
     Fault::Down(RelayDown::Protocol)
 }
 
-/// What the relay's refusal, or the end of the connection, means once the relay
-/// has proved its key.
+/// Classifies an error status received after the relay has proved its key.
 pub(super) fn of_status(status: &Status) -> RelayDown {
     match status.code() {
-        // Ours, for bytes that are not the message: what comes from below has a
-        // cause.
+        // Our own decoding error. Transport errors have a source.
         Code::Internal if status.source().is_none() => RelayDown::Protocol,
         Code::InvalidArgument
         | Code::FailedPrecondition
@@ -48,8 +46,8 @@ pub(super) fn of_status(status: &Status) -> RelayDown {
     }
 }
 
-/// What it means when a relay does not prove its key: whoever answers may speak
-/// anything.
+/// Classifies an error status received before the relay has proved its key, when the server may
+/// speak any protocol.
 pub(super) fn of_first_status(status: &Status) -> RelayDown {
     match status.code() {
         Code::Unavailable | Code::ResourceExhausted | Code::DeadlineExceeded => {
@@ -60,7 +58,7 @@ pub(super) fn of_first_status(status: &Status) -> RelayDown {
     }
 }
 
-/// Whether the connection itself ended.
+/// Returns true if the error was caused by an I/O failure.
 pub(super) fn broke(error: &(dyn Error + 'static)) -> bool {
     let mut next = Some(error);
     while let Some(error) = next {

@@ -1,15 +1,15 @@
-//! A relay that is reached through Tor: a connection for each mailbox and purpose, which
-//! know nothing of each other (spec/tor.md, section 4).
+//! Stream isolation for a relay reached through Tor: one independent connection per mailbox and
+//! purpose (spec/tor.md, section 4).
 //!
 //! ```text
-//! keeper ── Order ──► Apart ── RelayAction ──► Lane (own, mailbox) ────► connection
-//!                       │   ── RelayAction ──► Lane (leave, mailbox) ──► connection
-//!                       ◄────────── News ──────────┘
+//! supervisor ── command ──► here ── RelayAction ──► Lane (own, mailbox) ──────► connection
+//!                            │   ── RelayAction ──► Lane (deposit, mailbox) ──► connection
+//!                            ◄────────── events ────────┘
 //! ```
 //!
-//! The relay is not to see which connections are one node's. So none ends or begins
-//! because another did: each lane mends its own losses, by its own clock. What the relay
-//! says on one of them alone is not believed either.
+//! The relay must not be able to link connections to one node. No connection therefore starts or
+//! ends because another did: each lane reconnects on its own schedule. A claim that the relay makes
+//! on only one connection is not trusted either.
 
 mod health;
 mod in_flight;
@@ -37,16 +37,16 @@ use super::supervisor::Ended;
 use super::target::Target;
 use super::{Common, EngineGone, Order, Reporter};
 
-/// Actions that wait for one lane: two windows, and what else there is.
+/// Capacity of a lane's action queue: two windows, plus other actions.
 const ACTIONS_WAITING_MAX: usize = 1_024;
 const NEWS_WAITING_MAX: usize = 64;
-/// Stream keys of one relay that are remembered while they have no connection.
+/// Maximum stream keys per relay whose state is kept while they have no connection.
 const STREAMS_MAX: usize = 256;
 
-/// What lasts longer than a relay is up.
+/// Per-stream state that survives a relay's downtime.
 pub(super) type Streams = BTreeMap<StreamKey, Arc<Mutex<Kept>>>;
 
-/// A connection that was asked nothing yet: it belongs to whoever needs one first.
+/// An unused connection, given to the first lane that needs one.
 struct Spare {
     opened: Opened,
     kept: Kept,
@@ -65,16 +65,16 @@ pub(super) struct Apart<'a> {
     to_self: mpsc::Sender<(StreamKey, News)>,
     news: mpsc::Receiver<(StreamKey, News)>,
     standing: Standing,
-    /// The life of the relay's database, as everybody is told it.
+    /// The relay's confirmed database epoch.
     epoch: Epoch,
-    /// Asks as somebody who is nobody yet.
+    /// Epoch checks on fresh connections that are tied to no mailbox.
     looks: JoinSet<Result<Opened, NotOpened>>,
-    /// Another life that was told to some, and not to a newcomer.
+    /// An epoch that was reported to the lanes but not on a fresh connection.
     disbelieved: Option<Epoch>,
 }
 
 impl<'a> Apart<'a> {
-    /// `first` is a connection that has proved the relay's key, and what it was made with.
+    /// `first` is an authenticated connection and the state it was opened with.
     pub(super) fn new(
         common: Arc<Common>,
         target: Arc<Target>,
@@ -104,8 +104,7 @@ impl<'a> Apart<'a> {
         }
     }
 
-    /// Runs until the relay is not to be had, or not wanted any more. No report of it
-    /// follows then.
+    /// Runs until the relay is unavailable or no longer wanted. No reports follow afterwards.
     pub(super) async fn run(
         mut self,
         orders: &mut mpsc::Receiver<Order>,
@@ -113,7 +112,7 @@ impl<'a> Apart<'a> {
     ) -> Result<Ended, EngineGone> {
         let ended = self.converse(orders, again).await?;
         if let Ended::Ordered = ended {
-            // Each says goodbye when it hears nothing more.
+            // Each lane closes gracefully when its channel closes.
             self.lanes.clear();
             self.news.close();
             let goodbyes = async { while self.tasks.join_next().await.is_some() {} };
@@ -153,7 +152,7 @@ impl<'a> Apart<'a> {
                 () = again.notified() => return Ok(Ended::Broken(RelayDown::Unreachable)),
                 order = orders.recv() => match order {
                     None => return Ok(Ended::Ordered),
-                    // The machine did not know of this connection yet.
+                    // Stale: the command was issued for an earlier connection.
                     Some(order) if order.connection != self.reporter.connection => {}
                     Some(order) => {
                         if !self.hand_out(order.action) {
@@ -167,7 +166,7 @@ impl<'a> Apart<'a> {
         }
     }
 
-    /// Whether the relay is still there after this.
+    /// Handles a lane event. Returns the reason if the relay session must end.
     fn hear(&mut self, key: StreamKey, news: News) -> Option<Ended> {
         let (is_away, why) = match news {
             News::Tries => {
@@ -189,7 +188,7 @@ impl<'a> Apart<'a> {
         (is_away && self.spare.is_none()).then_some(Ended::Broken(why))
     }
 
-    /// Gives each lane what is for it; whether that went well.
+    /// Routes an action to its lanes. Returns false if a queue is full.
     fn hand_out(&mut self, action: RelayAction) -> bool {
         if let Some(key) = StreamKey::of(&action) {
             return self.hand(key, action);
@@ -242,8 +241,9 @@ impl<'a> Apart<'a> {
         sender
     }
 
-    /// The relay may show another life of its database to one mailbox's owner alone, to see
-    /// who else begins anew then. So somebody asks who is nobody yet.
+    /// A malicious relay could report a new epoch to one mailbox only and watch which other
+    /// connections resynchronise. Confirm the epoch on a fresh connection that is tied to no
+    /// mailbox.
     fn look_at_life(&mut self) {
         let told = self.standing.another_life(self.epoch);
         if told.is_none() || told == self.disbelieved || !self.looks.is_empty() {
@@ -267,7 +267,7 @@ impl<'a> Apart<'a> {
     }
 }
 
-/// Ends when the connection that nobody has taken is gone, or has waited for long.
+/// Waits until the spare connection closes or its idle timeout expires.
 async fn is_over(spare: &mut Option<Spare>) {
     let Some(spare) = spare else { return std::future::pending().await };
     tokio::select! {

@@ -1,4 +1,4 @@
-//! By which name a relay is dialled through Tor: by its own, or by that of its onion service
+//! Chooses between a relay's host name and its onion service when dialling through Tor
 //! (spec/tor.md, section 6).
 
 use std::collections::BTreeMap;
@@ -11,18 +11,18 @@ use tortalk_rpc::Info;
 
 use super::isolation::StreamKey;
 
-/// Failures of the onion service after which the relay's other name has its turn.
+/// Onion service failures after which the host name is used instead.
 const FAILURES: u32 = 3;
-/// After so long the onion service is tried again.
+/// The delay before the onion service is tried again.
 const AGAIN_AFTER: Duration = Duration::from_secs(3_600);
 
 /// The names of one relay.
 #[derive(Debug)]
 pub(super) struct Names {
-    /// As cards and settings have it.
+    /// The address in cards and settings.
     own: Authority,
     onion: Option<Onion>,
-    /// What each stream key was told last.
+    /// The onion address last advertised to each stream key.
     told: BTreeMap<StreamKey, Authority>,
 }
 
@@ -30,12 +30,11 @@ pub(super) struct Names {
 #[derive(Debug)]
 struct Onion {
     authority: Authority,
-    /// The relay's clock when it was named; zero for one of the settings.
+    /// The relay's clock when it advertised the address; zero if it is from the settings.
     now: UnixMillis,
 }
 
-/// How it went with the onion service, for one stream key: what happens to another's
-/// connections changes nothing for it.
+/// One stream key's attempts at the onion service. Other stream keys' results do not affect it.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Tries {
     failures: u32,
@@ -43,13 +42,13 @@ pub(super) struct Tries {
 }
 
 impl Names {
-    /// `onion` is what was adopted in an earlier run.
+    /// `onion` is the address adopted in an earlier run.
     pub(super) fn new(own: Authority, onion: Option<Authority>) -> Self {
         let onion = onion.map(|authority| Onion { authority, now: UnixMillis(0) });
         Self { own, onion, told: BTreeMap::new() }
     }
 
-    /// What is to be dialled next.
+    /// Returns the address to dial next.
     pub(super) fn next(&self, tries: &Tries) -> Authority {
         let Some(onion) = &self.onion else { return self.own.clone() };
         let rests = tries.last.is_some_and(|last| last.elapsed() < AGAIN_AFTER);
@@ -60,14 +59,15 @@ impl Names {
         onion.authority.clone()
     }
 
-    /// A connection for `key` was told this, under the pinned key. What is adopted now, if
-    /// anything is.
+    /// Records the info that `key`'s connection received under the pinned key. Returns the onion
+    /// address if it is newly adopted.
     pub(super) fn told(&mut self, key: StreamKey, info: &Info) -> Option<Authority> {
-        // What is named by its onion service needs no other name.
+        // A relay named by its onion address needs no other name.
         let RelayHost::Name(_) = self.own.host() else { return None };
         let (public, port) = info.onion?;
         let authority = Authority::new(RelayHost::Onion(public), port).ok()?;
-        // A relay with one onion service for each who asks would know them by it again.
+        // Require agreement, because a relay could track clients by giving each its own onion
+        // service.
         let others = self.told.iter().filter(|(other, _)| **other != key);
         let agree = others.map(|(_, told)| told).any(|told| *told == authority);
         self.told.insert(key, authority.clone());
@@ -90,7 +90,7 @@ impl Names {
 }
 
 impl Tries {
-    /// What came of dialling a name.
+    /// Records the result of a dial.
     pub(super) fn note(&mut self, dialled: &Authority, reached: bool) {
         if let RelayHost::Onion(_) = dialled.host() {
             self.failures = if reached { 0 } else { self.failures + 1 };

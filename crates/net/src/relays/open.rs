@@ -1,4 +1,4 @@
-//! A connection on which the relay has proved its key.
+//! Opens a connection and has the relay prove its key.
 
 use std::io;
 use std::net::Ipv6Addr;
@@ -29,51 +29,49 @@ use super::slots::Place;
 use super::tls_policy::Way;
 use super::{Common, Times};
 
-/// The version of the relay's service that is spoken here.
+/// The supported version of the relay service.
 const VERSION: u16 = 1;
-/// The largest message of a relay.
+/// The maximum size of a relay's message.
 const MESSAGE_BYTES_MAX: usize = 128 * 1024;
-/// How far a relay may send ahead on one call.
+/// The HTTP/2 flow control window per call.
 const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
-/// How far on one connection: calls that are not read leave room for the others.
+/// The flow control window per connection, large enough that unread calls do not block the others.
 const CONNECTION_WINDOW_BYTES: u32 = 16 * STREAM_WINDOW_BYTES;
-/// Names and values of an answer's headers.
+/// The maximum size of a response's headers.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
-/// The longest wait before it is tried again where there is no Tor: nobody outside of this
-/// machine was asked.
+/// The maximum backoff while Tor is unavailable, since such attempts never leave this host.
 const WAIT_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
 
 pub(super) type Client = RelayServiceClient<Channel>;
 
-/// A connection, ready for more than `GetInfo`.
+/// An authenticated connection, ready for calls other than `GetInfo`.
 pub(super) struct Opened {
     pub(super) client: Client,
-    /// What the relay says of itself, verified.
+    /// The relay's verified info.
     pub(super) info: Info,
-    /// What was dialled, and the relay has proved its key for.
+    /// The dialled authority, for which the relay has proved its key.
     pub(super) authority: Authority,
-    /// Ends when the connection does.
+    /// Resolves when the connection closes.
     pub(super) gone: oneshot::Receiver<()>,
 }
 
-/// What is to be connected with, and how.
+/// The parameters of a connection attempt.
 pub(super) struct To<'a> {
-    /// The relay as cards and settings name it.
+    /// The relay's address in cards and settings.
     pub(super) named: &'a Authority,
-    /// The same, or its onion service.
+    /// The address to dial: the same, or its onion service.
     pub(super) dialled: &'a Authority,
-    /// The key that it has to prove; `None` where it is to show one.
+    /// The key it must prove; `None` to trust on first use.
     pub(super) pinned: Option<&'a RelayKey>,
     pub(super) credentials: &'a Credentials,
     pub(super) through_tor: bool,
 }
 
-/// Why there is no connection.
+/// The reason a connection attempt failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NotOpened {
     Down(RelayDown),
-    /// The relay is reached through Tor now and was not when the try began, or the other
-    /// way round.
+    /// The route changed between direct and Tor during the attempt.
     Moved,
 }
 
@@ -84,7 +82,7 @@ impl From<RelayDown> for NotOpened {
 }
 
 impl NotOpened {
-    /// The wait before another try, of a wait that was drawn.
+    /// Caps a sampled backoff according to the failure.
     pub(super) fn shorten(self, wait: Duration) -> Duration {
         match self {
             Self::Down(RelayDown::NoTor) => wait.min(WAIT_WITHOUT_TOR_MAX),
@@ -94,8 +92,8 @@ impl NotOpened {
     }
 }
 
-/// Connects and has the relay prove its key. The place, where there is a bound, is held until the
-/// stream is closed, which is later than when nobody uses it any more.
+/// Connects and has the relay prove its key. The slot, if any, is held until the stream is closed,
+/// which is later than its last use.
 pub(super) async fn open(
     common: &Common,
     to: &To<'_>,
@@ -131,13 +129,13 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
         reasons::down(&error)
     })?;
     common.unreached.forget(to.named);
-    // Before a byte is sent: what may be said, and about whom, depends on it.
+    // Check again before sending anything, because the route determines what may be revealed.
     if !is_as_before() {
         return Err(NotOpened::Moved);
     }
     let host = match authority.host() {
         RelayHost::Name(name) => name.as_str(),
-        // No certificate stands for an onion service; its name is its key.
+        // An onion service needs no certificate, since its name is its key.
         RelayHost::Onion(_) => return Ok(stream),
     };
     let secured = match way {
@@ -153,8 +151,8 @@ async fn connect(common: &Common, to: &To<'_>, way: Way) -> Result<Stream, NotOp
     })
 }
 
-/// HTTP/2 on one stream. There is no second: when it ends, so do all calls, and
-/// nothing is ever sent on a connection whose relay has not proved its key.
+/// Runs HTTP/2 on a single stream and never reconnects. When the stream ends all calls fail, so
+/// nothing is ever sent to a relay that has not proved its key.
 // req: RLY-08
 async fn client(
     times: &Times,
@@ -163,7 +161,7 @@ async fn client(
     stream: Watched,
 ) -> Result<Client, RelayDown> {
     let is_secured = way != Way::Plain && matches!(authority.host(), RelayHost::Name(_));
-    // The first is for tonic, which would make TLS of the other itself.
+    // The endpoint uses `http`, because tonic would add its own TLS for `https`.
     let endpoint = Endpoint::from(uri("http", authority)?)
         .origin(uri(if is_secured { "https" } else { "http" }, authority)?)
         .initial_stream_window_size(STREAM_WINDOW_BYTES)
@@ -192,7 +190,7 @@ fn uri(scheme: &str, authority: &Authority) -> Result<Uri, RelayDown> {
     let text = match authority.host() {
         RelayHost::Name(name) if name.parse::<Ipv6Addr>().is_ok() => format!("[{name}]:{port}"),
         RelayHost::Name(name) => format!("{name}:{port}"),
-        // Whoever dials it knows its name; the service behind it needs none.
+        // Use a placeholder. The service behind the onion address does not need its name.
         RelayHost::Onion(_) => format!("relay.onion:{port}"),
     };
     let uri = Uri::builder().scheme(scheme).authority(text).path_and_query("/").build();

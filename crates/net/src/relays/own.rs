@@ -1,4 +1,4 @@
-//! The relays of the settings: where they are, and pinning their keys.
+//! The configured relays: their addresses and key pinning.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,36 +15,36 @@ use super::backoff::Waits;
 use super::{Common, Relays, Told, Ways, pin};
 use crate::event::{EventSender, NetEvent};
 
-/// A relay of the settings.
+/// A configured relay.
 #[derive(Debug, Clone)]
 pub struct OwnRelay {
-    /// As it stands there.
+    /// The URL as written in the settings.
     pub url: RelayUrl,
     /// Its host and port.
     pub authority: Authority,
-    /// The key that is pinned; `None` until the relay has shown one.
+    /// The pinned key; `None` until the relay has presented one.
     pub key: Option<RelayKey>,
-    /// Why there is no key.
+    /// The reason there is no key.
     pub trouble: Option<RelayDown>,
-    /// What listeners were told of it last; `None` until there was something.
+    /// The state last reported to subscribers, if any.
     pub told: Option<RelayState>,
 }
 
 impl OwnRelay {
-    /// As the machine knows it; `None` while its key is not known.
+    /// Returns the address for the state machine, or `None` while the key is unknown.
     pub fn address(&self) -> Option<RelayAddress> {
         let (host, port) = (self.authority.host().clone(), self.authority.port());
         RelayAddress::new(host, port, self.key?).ok()
     }
 }
 
-/// The relays of the settings, in their order.
+/// Returns the configured relays in order.
 pub fn own_relays(settings: &Settings) -> Vec<OwnRelay> {
     let relays = settings.all_relays().into_iter();
     let own = relays.filter_map(|relay| {
         let authority = authority(&relay.url.at)?;
         let pinned = relay.key.map(tortalk_keys::relay_from_bytes);
-        // A key that is none is nobody's.
+        // An invalid key can match no relay.
         let trouble = matches!(pinned, Some(Err(_))).then_some(RelayDown::OtherKey);
         let key = pinned.and_then(Result::ok);
         Some(OwnRelay { url: relay.url, authority, key, trouble, told: None })
@@ -52,12 +52,12 @@ pub fn own_relays(settings: &Settings) -> Vec<OwnRelay> {
     own.collect()
 }
 
-/// Whether one of them is reached through Tor alone.
+/// Returns true if any relay is reachable only through Tor.
 pub fn has_onion(relays: &[OwnRelay]) -> bool {
     relays.iter().any(|own| matches!(own.authority.host(), RelayHost::Onion(_)))
 }
 
-/// What the settings say of how relays are spoken to.
+/// Returns the relays' TLS policies from the settings.
 pub(crate) fn ways(settings: &Settings) -> Ways {
     let relays = settings.all_relays().into_iter();
     let told = relays.filter_map(|relay| {
@@ -68,7 +68,7 @@ pub(crate) fn ways(settings: &Settings) -> Ways {
     Ways::new(told.collect())
 }
 
-/// Learning the key of a relay, for as long as this lives.
+/// A task that fetches a relay's key. Aborted on drop.
 pub(super) struct Pinning {
     url: RelayUrl,
     task: AbortHandle,
@@ -81,13 +81,12 @@ impl Drop for Pinning {
 }
 
 impl Relays {
-    /// Asks those of the user's relays for their keys that have none yet, and no others
-    /// from now on.
+    /// Fetches the keys of the user's relays that have none, and cancels all other fetches.
     pub fn pin(&mut self, own: &[OwnRelay], settings_file: &Path) {
         let lacking: Vec<&OwnRelay> = own.iter().filter(|own| own.key.is_none()).collect();
         self.pinning.retain(|pinning| lacking.iter().any(|own| own.url == pinning.url));
         for own in lacking {
-            // Trouble from the start is a key in the settings that is none.
+            // An initial error means that the configured key is invalid.
             let asked = self.pinning.iter().any(|pinning| pinning.url == own.url);
             if asked || own.trouble.is_some() {
                 continue;
@@ -99,14 +98,14 @@ impl Relays {
         }
     }
 
-    /// The user's relays are spoken to in other ways from now on.
+    /// Applies changed TLS policies for the user's relays.
     pub fn change_ways(&self, settings: &Settings) {
         self.common.ways.replace(ways(settings));
     }
 }
 
 impl Common {
-    /// Keeps the onion service of a relay of the user's in the settings.
+    /// Saves the onion address of one of the user's relays in the settings.
     pub(super) fn keep_onion(&self, relay: &Authority, onion: &Authority) {
         let (Some(url), RelayHost::Onion(public)) = (self.ways.url_of(relay), onion.host()) else {
             return;
@@ -121,8 +120,8 @@ impl Common {
     }
 }
 
-/// Asks each relay that has no key yet, until it has shown one; writes that
-/// into the settings and tells the engine.
+/// Retries until the relay has presented its key, then saves the key in the settings and notifies
+/// the engine.
 async fn pin_own(
     common: Arc<Common>,
     own: OwnRelay,
@@ -141,7 +140,7 @@ async fn pin_own(
             let writing = move || tortalk_settings::pin_relay(&file, &url, &key);
             match tokio::task::spawn_blocking(writing).await {
                 Ok(Ok(_)) => {}
-                // Whoever answers at the next start would be believed again.
+                // The next start would then trust on first use again.
                 Ok(Err(error)) => tracing::warn!("cannot save a relay's key: {error}"),
                 Err(_) => tracing::error!("a task of the node panicked: please report it"),
             }
@@ -163,7 +162,7 @@ fn is_onion(at: &HostPort) -> bool {
     at.host.ends_with(".onion")
 }
 
-/// Where a relay of the settings is; `None` for what no card could name.
+/// Converts a configured relay address. Returns `None` if it is not valid in a card.
 pub fn authority(at: &HostPort) -> Option<Authority> {
     let host = if is_onion(at) {
         RelayHost::Onion(onion_name::to_key(&at.host)?)

@@ -1,4 +1,4 @@
-//! The key of a relay that the user typed in without one.
+//! Trust on first use for a relay that was configured without a key.
 
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_mesh::relay::RelayDown;
@@ -7,10 +7,11 @@ use tortalk_tor::socks::Credentials;
 use super::Common;
 use super::open::{NotOpened, To, open};
 
-/// Asks whoever answers there for their key, and has it proved.
+/// Fetches the key of the server at `authority` and has it proved.
 ///
 /// # Errors
-/// Why nobody could be asked.
+///
+/// The reason the connection failed.
 pub(crate) async fn learn(
     common: &Common,
     authority: &Authority,

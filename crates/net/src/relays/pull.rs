@@ -1,4 +1,4 @@
-//! The stream of one mailbox of ours.
+//! The pull stream of one of our mailboxes.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -18,14 +18,13 @@ use super::error::{Fault, malformed, of_status};
 use super::open::Client;
 use super::{Reporter, Times};
 
-/// The connection's end of a stream. Dropping it ends the stream, and nothing
-/// more is reported of it.
+/// The connection's handle to a stream. Dropping it ends the stream without further reports.
 pub(super) struct PullHandle {
     proof: mpsc::Sender<PullProof>,
     acks: watch::Sender<u64>,
 }
 
-/// The stream's end.
+/// The stream task's end of the handle.
 pub(super) struct PullOrders {
     proof: mpsc::Receiver<PullProof>,
     acks: watch::Receiver<u64>,
@@ -39,7 +38,7 @@ impl PullHandle {
     }
 
     pub(super) fn prove(&self, proof: PullProof) {
-        // A second one for the same challenge is worth nothing.
+        // A second proof for the same challenge is useless.
         let _one_is_enough = self.proof.try_send(proof);
     }
 
@@ -65,12 +64,12 @@ pub(super) struct PullTask {
     pub(super) times: Times,
 }
 
-/// What ends a stream.
+/// The reason a stream ended.
 enum End {
-    /// From this side.
+    /// Closed locally.
     Ours,
     Theirs(PullEnd),
-    /// It did not begin: the relay is asked too often, or has too many streams.
+    /// It never opened, because the relay is rate-limiting or has too many streams.
     Busy,
 }
 
@@ -80,7 +79,7 @@ struct Open {
 }
 
 impl PullTask {
-    /// Opens the stream after a wait and sees it to its end.
+    /// Opens the stream after `wait` and runs it to its end.
     pub(super) async fn run(mut self, mut wait: Duration) -> Result<(), Fault> {
         let mut waits = Waits::new(&self.times);
         let end = loop {
@@ -90,7 +89,8 @@ impl PullTask {
             }
             match self.open().await? {
                 Ok((open, epoch)) => break self.read(open, epoch).await?,
-                // Mail may wait: what did not begin is no stream that ended young.
+                // Mail may be waiting, so retry here. A rejected open does not count as a
+                // short-lived stream.
                 // req: RLC-27
                 Err(End::Busy) => wait = waits.draw(),
                 Err(end) => break end,
@@ -101,7 +101,7 @@ impl PullTask {
             End::Theirs(why) => {
                 let (relay, mailbox) = (self.reporter.relay, self.mailbox);
                 let ended = RelayInput::PullEnded { relay, mailbox, why };
-                // A stream that is not wanted any more has nothing to say.
+                // Do not report a stream that is no longer wanted.
                 if self.orders.acks.has_changed().is_ok() {
                     self.reporter.tell(ended).await?;
                 }
@@ -110,7 +110,7 @@ impl PullTask {
         }
     }
 
-    /// The challenge, the proof and what the relay says to it.
+    /// Runs the challenge, the proof and the relay's verdict.
     async fn open(&mut self) -> Result<Result<(Open, Epoch), End>, Fault> {
         let (relay, mailbox) = (self.reporter.relay, self.mailbox);
         let (requests, outgoing) = mpsc::channel(2);
@@ -132,7 +132,7 @@ impl PullTask {
         let challenged = RelayInput::Challenged { relay, mailbox, challenge, authority };
         self.reporter.tell(challenged).await?;
         let Some(proof) = self.orders.proof.recv().await else { return Ok(Err(End::Ours)) };
-        // A stream that has ended says so in its answers.
+        // A closed stream reports its error on the response side.
         let _ended = open.requests.send(self.proof(proof)).await;
         match self.answer(&mut open).await? {
             Ok(PullAnswer::Opened { registered_until }) => {
@@ -162,7 +162,7 @@ impl PullTask {
         PullStep::Proof(proof).into()
     }
 
-    /// An answer that has to come now.
+    /// Reads a response within the call timeout.
     async fn answer(&self, open: &mut Open) -> Result<Result<PullAnswer, Status>, Fault> {
         let message = timeout(self.times.call, open.answers.message()).await;
         match message.map_err(|_| RelayDown::Unreachable)? {
@@ -172,8 +172,8 @@ impl PullTask {
         }
     }
 
-    /// Envelopes one way, acknowledgements the other. Nothing is read while the
-    /// engine has no room.
+    /// Receives envelopes and sends acknowledgements. Reading pauses while the engine's queue is
+    /// full.
     async fn read(&mut self, open: Open, epoch: Epoch) -> Result<End, Fault> {
         let Open { requests, mut answers } = open;
         let mut window = Window::default();
@@ -184,7 +184,7 @@ impl PullTask {
             tokio::select! {
                 biased;
                 permit = requests.reserve(), if ack > acked => {
-                    // A stream that has ended says so in its answers.
+                    // A closed stream reports its error on the response side.
                     if let Ok(permit) = permit {
                         // req: RLC-12
                         permit.send(PullStep::Ack(PullAck { epoch, up_to: ack }).into());
@@ -219,8 +219,8 @@ impl PullTask {
         Ok(End::Ours)
     }
 
-    /// Ends this side and waits until the relay has ended its own: what was
-    /// acknowledged counts then. Envelopes that still come will come again.
+    /// Half-closes the stream and waits for the relay to close it, so that acknowledgements take
+    /// effect. Envelopes that still arrive will be redelivered.
     async fn close(
         &self,
         requests: mpsc::Sender<v1::PullRequest>,
@@ -236,11 +236,11 @@ impl PullTask {
     }
 }
 
-/// What the relay's reason means for whoever wants the mailbox.
+/// Maps the relay's end reason to the state machine's.
 fn end_for(reason: PullEndReason) -> Result<PullEnd, Fault> {
     match reason {
         PullEndReason::Superseded => Ok(PullEnd::Superseded),
-        // It stops: everything of the connection is over.
+        // The relay is shutting down, which ends the whole connection.
         PullEndReason::Drain => Err(RelayDown::Unreachable.into()),
         PullEndReason::Unspecified | PullEndReason::Closed | PullEndReason::Age => {
             Ok(PullEnd::Again)
@@ -248,10 +248,10 @@ fn end_for(reason: PullEndReason) -> Result<PullEnd, Fault> {
     }
 }
 
-/// What it means that a stream ended with a fault: its own, or the connection's.
+/// Classifies an error status as affecting only the stream or the whole connection.
 fn end_of(status: &Status) -> Result<PullEnd, Fault> {
     match status.code() {
-        // Too slow; or a proof for a challenge of another stream.
+        // We were too slow, or the proof was for another stream's challenge.
         Code::DeadlineExceeded
         | Code::ResourceExhausted
         | Code::Unauthenticated
@@ -260,7 +260,7 @@ fn end_of(status: &Status) -> Result<PullEnd, Fault> {
     }
 }
 
-/// What came and was not acknowledged.
+/// The received but unacknowledged envelopes.
 #[derive(Default)]
 struct Window {
     unacked: VecDeque<(u64, usize)>,
@@ -269,7 +269,7 @@ struct Window {
 }
 
 impl Window {
-    /// A relay holds to ascending sequences and to its window.
+    /// Records an envelope. Fails unless sequence numbers ascend and the window is respected.
     fn came(&mut self, seq: u64, len: usize) -> Result<(), Fault> {
         self.unacked.push_back((seq, len));
         self.bytes += len;

@@ -1,5 +1,4 @@
-//! Why relays are not reached or not used, for people: the machine does the same whatever
-//! the reason.
+//! User-facing reasons why relays are unreachable or unused. They do not affect the state machine.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -15,20 +14,20 @@ use tortalk_tor::socks::ConnectError;
 
 use super::tls::NoAuthorities;
 
-/// Relays whose reason is kept; a user has far fewer.
+/// Maximum relays whose reason is recorded. A user has far fewer.
 const KEPT_MAX: usize = 64;
 
-/// The last reason of each relay that is not reached or not used.
+/// The last failure reason of each unreachable or unused relay.
 #[derive(Debug, Default)]
 pub(crate) struct Reasons(Mutex<BTreeMap<Authority, Cause>>);
 
-/// A reason, before it is known whose clock is right.
+/// A failure reason, before it is known whose clock is right.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cause {
     Plain(Unreached),
-    /// By this machine's clock the certificate was good until then.
+    /// By this host's clock, the certificate expired at this time.
     GoodUntil(UnixMillis),
-    /// By this machine's clock it will be from then on.
+    /// By this host's clock, the certificate becomes valid at this time.
     GoodFrom(UnixMillis),
 }
 
@@ -39,13 +38,14 @@ impl From<Unreached> for Cause {
 }
 
 impl Cause {
-    /// What it comes to. `time` is that by the clocks of others, where there are any.
+    /// Resolves the reason. `time` is the current time according to peers, if any are connected.
     fn judge(self, time: Option<UnixMillis>) -> Unreached {
         match (self, time) {
             (Self::Plain(reason), _) => reason,
             (Self::GoodUntil(end), Some(time)) if time <= end => Unreached::Clock,
             (Self::GoodUntil(_), _) => Unreached::Expired,
-            // Hardly anybody serves one that does not hold yet.
+            // A server rarely presents a certificate that is not yet valid, so otherwise suspect
+            // our clock.
             (Self::GoodFrom(begin), Some(time)) if time < begin => Unreached::NotYetValid,
             (Self::GoodFrom(_), _) => Unreached::Clock,
         }
@@ -53,12 +53,12 @@ impl Cause {
 }
 
 impl Reasons {
-    /// It is connected with.
+    /// Clears the reason after a successful connection.
     pub(super) fn forget(&self, authority: &Authority) {
         self.lock().remove(authority);
     }
 
-    /// Why it is not.
+    /// Records a failure reason.
     pub(super) fn note(&self, authority: &Authority, cause: impl Into<Cause>) {
         let mut reasons = self.lock();
         if reasons.len() < KEPT_MAX || reasons.contains_key(authority) {
@@ -66,7 +66,7 @@ impl Reasons {
         }
     }
 
-    /// The reason, by a time that others agree on, where there are any.
+    /// Returns the reason, judged by the peers' time if available.
     pub(super) fn of(&self, authority: &Authority, time: Option<UnixMillis>) -> Option<Unreached> {
         self.lock().get(authority).map(|cause| cause.judge(time))
     }
@@ -76,7 +76,7 @@ impl Reasons {
     }
 }
 
-/// What the machine is told.
+/// Maps a dial error to the state machine's reason.
 pub(super) fn down(error: &io::Error) -> RelayDown {
     match of_dialling(error) {
         Unreached::NoTor => RelayDown::NoTor,
@@ -84,7 +84,7 @@ pub(super) fn down(error: &io::Error) -> RelayDown {
     }
 }
 
-/// Why there is no connection.
+/// Classifies a dial error.
 pub(super) fn of_dialling(error: &io::Error) -> Unreached {
     let inner = error.get_ref().and_then(|inner| inner.downcast_ref::<ConnectError>());
     if let Some(ConnectError::NoTor | ConnectError::Broken(_)) = inner {
@@ -100,7 +100,7 @@ pub(super) fn of_dialling(error: &io::Error) -> Unreached {
     }
 }
 
-/// Why there is no TLS that may be used; `None` where the connection itself has failed.
+/// Classifies a TLS error. Returns `None` if the underlying connection failed.
 pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
     if error.get_ref().is_some_and(|inner| inner.is::<NoAuthorities>()) {
         return Some(Unreached::NoAuthorities.into());
@@ -113,7 +113,7 @@ pub(super) fn of_tls(error: &io::Error) -> Option<Cause> {
     };
     Some(match inner {
         TlsError::InvalidCertificate(why) => of_certificate(why),
-        // No TLS record begins so: whoever answers speaks something else.
+        // This is not a TLS record, so the server speaks another protocol.
         TlsError::InvalidMessage(_) => Unreached::NoTls.into(),
         TlsError::AlertReceived(AlertDescription::UnrecognisedName) => Unreached::OtherName.into(),
         _ => Unreached::OtherTls.into(),
@@ -130,8 +130,8 @@ fn of_certificate(why: &CertificateError) -> Cause {
         CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
             Unreached::OtherName.into()
         }
-        // Whoever signs their own often makes one that is an authority, which is another
-        // fault to the library and none to people.
+        // Self-signed certificates are often CA certificates. The library has a separate error for
+        // that, but to users it is the same.
         _ => Unreached::UnknownIssuer.into(),
     }
 }

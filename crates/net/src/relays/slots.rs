@@ -1,4 +1,4 @@
-//! How many connections through Tor there may be to relays of others.
+//! Limits concurrent Tor connections to other users' relays.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,14 +7,14 @@ use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 use tortalk_model::limits::relay::TOR_CONNECTIONS_MAX;
 
-/// So often those that do nothing are asked for their place.
+/// The interval at which idle connections are asked to release their slot.
 const ASK_EVERY: Duration = Duration::from_secs(1);
 
-/// A connection's place, for as long as it is held.
+/// A connection slot, released on drop.
 #[derive(Debug)]
 pub(super) struct Place(#[expect(dead_code, reason = "held, not read")] OwnedSemaphorePermit);
 
-/// The places of one node.
+/// A node's connection slots.
 #[derive(Debug)]
 pub(crate) struct Places {
     free: Arc<Semaphore>,
@@ -28,7 +28,7 @@ impl Default for Places {
 }
 
 impl Places {
-    /// Waits for a place, and has somebody who does nothing with theirs give it up.
+    /// Waits for a slot, asking an idle connection to release its own.
     pub(super) async fn take(&self) -> Place {
         loop {
             // req: TOR-19
@@ -42,7 +42,7 @@ impl Places {
         }
     }
 
-    /// Ends when somebody waits for a place.
+    /// Waits until another task needs a slot.
     pub(super) async fn wanted(&self) {
         self.wanted.notified().await;
     }

@@ -1,4 +1,4 @@
-//! One relay: connected with, again and again, until it is not wanted any more.
+//! Supervises one relay, reconnecting until it is no longer wanted.
 
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -18,23 +18,23 @@ pub(super) struct Keeper {
     pub(super) common: Arc<Common>,
     pub(super) target: Arc<Target>,
     pub(super) orders: mpsc::Receiver<Order>,
-    /// Told to give up the connection and make another.
+    /// Notified to force a reconnect.
     pub(super) again: Arc<Notify>,
     pub(super) reporter: Reporter,
 }
 
-/// How the connection with a relay ended.
+/// The reason a relay session ended.
 pub(super) enum Ended {
-    /// The relay is not wanted any more.
+    /// The relay is no longer wanted.
     Ordered,
     Broken(RelayDown),
-    /// It is reached in another way now.
+    /// The route has changed between direct and Tor.
     Moved,
 }
 
 impl Keeper {
     pub(super) async fn run(mut self) {
-        // An engine that is gone wants no relay.
+        // If the engine has stopped, the relay is no longer needed.
         let _engine_gone = self.keep().await;
     }
 
@@ -53,7 +53,7 @@ impl Keeper {
             };
             let first = first.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
             tries = first.tries;
-            // A try that takes long to fail is not up.
+            // Time spent on a failed attempt does not count as uptime.
             let mut up_since = None;
             let ended = match opened {
                 Ok(opened) => {
@@ -78,7 +78,7 @@ impl Keeper {
                 Ended::Moved => continue,
                 Ended::Broken(why) => why,
             };
-            // Another try that failed in the same way is no news.
+            // Do not report the same failure twice.
             if told.replace(why) != Some(why) {
                 self.lost(why).await?;
             }
@@ -98,8 +98,7 @@ impl Keeper {
         self.reporter.tell(RelayInput::Up { relay, now, epoch, through_tor }).await
     }
 
-    /// Everything on one connection, until that ends, from whichever side. No report of it
-    /// follows then.
+    /// Serves a direct connection until either side ends it. No reports follow afterwards.
     async fn converse(&mut self, opened: Opened) -> Result<Ended, EngineGone> {
         let mut connection = Connection::new(&self.common.times, &self.reporter, opened);
         let ended = loop {
@@ -109,7 +108,7 @@ impl Keeper {
                 () = self.again.notified() => break Ended::Broken(RelayDown::Unreachable),
                 order = self.orders.recv() => match order {
                     None => break Ended::Ordered,
-                    // The machine did not know of this connection yet.
+                    // Stale: the command was issued for an earlier connection.
                     Some(order) if order.connection != self.reporter.connection => {}
                     Some(order) => {
                         if let Some(why) = connection.obey(order.action).await? {
@@ -162,8 +161,7 @@ async fn open(
     }
 }
 
-/// Ends when the relay is not wanted any more. Orders for a connection that is
-/// gone are dropped.
+/// Waits until the relay is no longer wanted, discarding commands for closed connections.
 async fn unwanted(orders: &mut mpsc::Receiver<Order>) {
     while orders.recv().await.is_some() {}
 }

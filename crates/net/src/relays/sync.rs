@@ -1,4 +1,4 @@
-//! The stream of deposits.
+//! The deposit stream.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -24,10 +24,9 @@ pub(super) struct SyncTask {
 }
 
 impl SyncTask {
-    /// Runs until the other end of `deposits` is dropped and all is answered.
-    /// Everything else is the end of the connection, but for a stream that gives way
-    /// while nothing is unanswered on it. How long a deposit may stay unanswered is the
-    /// machine's to say (RLC-28).
+    /// Runs until the sender of `deposits` is dropped and all deposits are answered. Any other end
+    /// of the stream ends the connection, unless the relay closes it with nothing in flight. The
+    /// state machine owns the deposit timeout (RLC-28).
     pub(super) async fn run(mut self) -> Result<(), Fault> {
         let (mut requests, mut answers) = self.open();
         let mut window = Window::default();
@@ -63,8 +62,8 @@ impl SyncTask {
                     }
                     window.sent(&deposit);
                     if let Some(requests) = &requests {
-                        // There is a place for each of a window; a stream that
-                        // has ended says so in its answers.
+                        // The channel holds a full window. A closed stream reports its error on the
+                        // response side.
                         let _ended = requests.try_send(v1::SyncRequest::from(deposit));
                     }
                 }
@@ -72,7 +71,7 @@ impl SyncTask {
         }
     }
 
-    /// Another stream, and what is sent on it until that is dropped.
+    /// Opens a new stream. Dropping the sender half-closes it.
     fn open(&self) -> (Option<mpsc::Sender<v1::SyncRequest>>, Answers) {
         let (requests, outgoing) = mpsc::channel(WINDOW_MAX);
         (Some(requests), Answers::open(self.client.clone(), outgoing))
@@ -116,12 +115,12 @@ const fn reason(reason: tortalk_rpc::DepositRefusal) -> DepositRefusal {
 
 type Opening = Pin<Box<dyn Future<Output = Result<Streaming<v1::SyncResponse>, Status>> + Send>>;
 
-/// What the relay answers. It may open its side only with the first answer, so
-/// deposits do not wait for that.
+/// The relay's response stream. The relay may delay its headers until the first response, so
+/// deposits do not wait for them.
 enum Answers {
     Opening(Opening),
     Open(Box<Streaming<v1::SyncResponse>>),
-    /// The relay has ended the stream, and nothing was unanswered.
+    /// The relay closed the stream with nothing in flight.
     Ended,
 }
 
@@ -132,7 +131,7 @@ impl Answers {
         }))
     }
 
-    /// The next answer. Nothing is lost when the future is dropped.
+    /// Returns the next response. Cancel safe.
     async fn next(&mut self) -> Result<Option<v1::SyncResponse>, Status> {
         if let Self::Opening(opening) = self {
             *self = Self::Open(Box::new(opening.await?));
@@ -145,7 +144,7 @@ impl Answers {
     }
 }
 
-/// What was sent and not answered.
+/// The deposits in flight.
 #[derive(Default)]
 struct Window {
     open: BTreeMap<EnvelopeId, Unanswered>,
@@ -153,7 +152,7 @@ struct Window {
     bytes: usize,
 }
 
-/// Copies of one envelope, and the length of one.
+/// The number of in-flight copies of an envelope, and its length.
 struct Unanswered {
     copies: usize,
     len: usize,
@@ -171,8 +170,8 @@ impl Window {
         self.bytes += len;
     }
 
-    /// Takes off what is answered. What was not sent, or is answered already, is passed
-    /// over here as the machine does it (RLY-26): it proves nothing and costs nothing.
+    /// Removes answered deposits. Unknown or already answered ids are ignored, as in the state
+    /// machine (RLY-26), since they prove nothing and cost nothing.
     fn answered(&mut self, answer: &SyncAnswer) {
         let receipt = answer.receipt.iter();
         let stored = receipt.flat_map(|receipt| receipt.stored.iter().chain(&receipt.duplicates));

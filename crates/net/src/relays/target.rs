@@ -1,4 +1,4 @@
-//! One relay, as it is dialled.
+//! A relay as a dial target.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -13,12 +13,12 @@ use super::open::{NotOpened, Opened, To, open};
 use super::slots::Place;
 use super::{Common, Times};
 
-/// Connections with own relays may do nothing for so many times as long.
+/// The idle timeout multiplier for our own relays.
 const OWN_IDLE: u32 = 5;
 
 pub(super) struct Target {
     pub(super) address: RelayAddress,
-    /// It is one of ours.
+    /// True for one of our own relays.
     pub(super) own: bool,
     names: Mutex<Names>,
 }
@@ -40,7 +40,7 @@ impl Target {
         self.open(common, &authority, &credentials, None, false).await
     }
 
-    /// Connects through Tor with the credentials of a stream key, or of none yet.
+    /// Connects through Tor with the credentials in `kept`, which may not have a stream key yet.
     pub(super) async fn open_through_tor(
         &self,
         common: &Common,
@@ -69,7 +69,7 @@ impl Target {
         open(common, &to, place).await
     }
 
-    /// What the relay says of itself on a connection of this stream key.
+    /// Handles the relay's info received on this stream key's connection.
     pub(super) fn is_told(&self, common: &Arc<Common>, key: StreamKey, info: &Info) {
         let adopted = self.names().told(key, info);
         // req: TOR-36
@@ -78,8 +78,8 @@ impl Target {
         }
     }
 
-    /// How long a connection through Tor may do nothing. Those with relays of others end
-    /// before the machine lets go of the relay, and so each at its own time.
+    /// Samples the idle timeout of a Tor connection. Connections to other users' relays time out
+    /// before the state machine disconnects the relay, so each closes at a different time.
     pub(super) fn idle(&self, times: &Times) -> Duration {
         drawn(times.idle / 2, times.idle) * if self.own { OWN_IDLE } else { 1 }
     }

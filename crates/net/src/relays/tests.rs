@@ -1,4 +1,4 @@
-//! The driver against real relays, and against what is none.
+//! Tests the driver against real relays and against servers that are not relays.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod faults;

@@ -1,4 +1,4 @@
-//! TLS towards relays.
+//! TLS for relay connections.
 
 use std::io;
 use std::sync::Arc;
@@ -17,25 +17,27 @@ use tokio_rustls::rustls::{
 
 use super::dial::Stream;
 
-/// The one protocol that is spoken inside, as TLS names it.
+/// The ALPN id of the only supported protocol.
 const HTTP2: &[u8] = b"h2";
 
-/// Makes TLS of streams.
+/// A TLS connector.
 pub(crate) struct Tls {
-    /// What stands for certificates; read when it is first needed.
+    /// The trusted root certificates, loaded lazily.
     pub(super) roots: OnceCell<Arc<RootCertStore>>,
 }
 
 impl Tls {
-    /// With the authorities that this machine trusts.
+    /// Creates a connector that uses this host's root certificates.
     pub(crate) const fn of_this_machine() -> Self {
         Self { roots: OnceCell::const_new() }
     }
 
-    /// The handshake, with a certificate for `host` that is good.
+    /// Performs a handshake that requires a valid certificate for `host`.
     ///
     /// # Errors
-    /// `InvalidData` when there is no TLS or no good certificate; else of the stream.
+    ///
+    /// `InvalidData` if the server has no TLS or no valid certificate, otherwise the stream's
+    /// error.
     pub(super) async fn verified(&self, host: &str, stream: Stream) -> io::Result<Stream> {
         let roots = Arc::clone(self.roots.get_or_try_init(load_roots).await?);
         // req: RLY-68
@@ -43,9 +45,10 @@ impl Tls {
         handshake(config, host, stream).await
     }
 
-    /// The handshake, with any certificate.
+    /// Performs a handshake that accepts any certificate.
     ///
     /// # Errors
+    ///
     /// As [`Tls::verified`].
     pub(super) async fn unverified(&self, host: &str, stream: Stream) -> io::Result<Stream> {
         let verifier = Arc::new(AnyCertificate(Arc::new(ring::default_provider())));
@@ -76,7 +79,7 @@ async fn load_roots() -> io::Result<Arc<RootCertStore>> {
     let loading = tokio::task::spawn_blocking(|| {
         let loaded = rustls_native_certs::load_native_certs();
         let mut roots = RootCertStore::empty();
-        // Some machines have some that are not well-formed; the others serve.
+        // Some hosts have malformed certificates. Use the rest.
         let (taken, _odd) = roots.add_parsable_certificates(loaded.certs);
         if taken == 0 {
             tracing::warn!(
@@ -90,12 +93,12 @@ async fn load_roots() -> io::Result<Arc<RootCertStore>> {
     loading.await.map_err(io::Error::other)?
 }
 
-/// This machine trusts nobody who could stand for a certificate.
+/// This host has no trusted root certificates.
 #[derive(Debug, thiserror::Error)]
 #[error("this computer trusts no certificate authority")]
 pub(super) struct NoAuthorities;
 
-/// Takes any certificate; the other side still has to have its key.
+/// Accepts any certificate, but still verifies the handshake signature.
 #[derive(Debug)]
 struct AnyCertificate(Arc<CryptoProvider>);
 

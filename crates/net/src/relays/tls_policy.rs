@@ -1,10 +1,8 @@
-//! How a relay may be spoken to: with TLS or without.
+//! The TLS policy for relay connections.
 //!
-//! The relay's key is proved inside of the connection and says nothing about
-//! who is in the middle of it: a man in the middle can pass the proof on and
-//! read what follows. TLS therefore needs a certificate that this machine's
-//! authorities stand for; only the user can say that it may be otherwise, for a
-//! relay of theirs.
+//! The relay proves its key inside the connection, which does not rule out a man in the middle who
+//! forwards the proof and reads what follows. TLS therefore requires a certificate from a CA that
+//! this host trusts. Only the user can waive that, and only for their own relays.
 
 use std::net::IpAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -15,30 +13,30 @@ use tortalk_settings::{HostPort, RelayUrl, Scheme};
 
 use crate::egress::LOCALHOST;
 
-/// What the settings say of a relay.
+/// The configured TLS policy of one relay.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Told {
     pub(crate) authority: Authority,
     pub(crate) scheme: Scheme,
-    /// The user allows what others can listen to.
+    /// True if the user allows a connection that is open to eavesdropping.
     pub(crate) insecure: bool,
-    /// Its onion service, where one was adopted.
+    /// The adopted onion service, if any.
     pub(crate) onion: Option<Authority>,
 }
 
-/// How bytes travel on a connection.
+/// The transport security of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Way {
     Plain,
-    /// TLS; the certificate is good for this host.
+    /// TLS with a certificate that is valid for the host.
     Verified,
-    /// The same, though the user would take any certificate.
+    /// The same, enforced although the user would accept any certificate.
     Insisted,
-    /// TLS with whatever certificate there is: good against whoever only listens.
+    /// TLS with any certificate, which protects only against passive attackers.
     Unverified,
 }
 
-/// What the settings say of all relays, as they stand now.
+/// The current TLS policies of all configured relays.
 #[derive(Debug, Default)]
 pub(crate) struct Ways(Mutex<Vec<Told>>);
 
@@ -47,7 +45,7 @@ impl Ways {
         Self(Mutex::new(told))
     }
 
-    /// The settings say something else from now on. Connections that there are stay.
+    /// Replaces the policies. Existing connections are unaffected.
     pub(crate) fn replace(&self, other: Self) {
         *self.told() = other.0.into_inner().unwrap_or_else(PoisonError::into_inner);
     }
@@ -56,13 +54,13 @@ impl Ways {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The onion service of a relay of the user's, where one was adopted.
+    /// Returns the adopted onion service of one of the user's relays.
     pub(super) fn onion_of(&self, authority: &Authority) -> Option<Authority> {
         let all = self.told();
         all.iter().find(|told| told.authority == *authority)?.onion.clone()
     }
 
-    /// A relay as the settings name it, where they do.
+    /// Returns a relay's configured URL, if it is in the settings.
     pub(super) fn url_of(&self, authority: &Authority) -> Option<RelayUrl> {
         let all = self.told();
         let told = all.iter().find(|told| told.authority == *authority)?;
@@ -71,15 +69,15 @@ impl Ways {
         Some(RelayUrl { scheme: told.scheme, at })
     }
 
-    /// The way to a relay. Cards and invites name none: loopback and onion
-    /// services are spoken to in the clear, everybody else over TLS.
+    /// Returns the transport security for a relay. Cards and invites carry no scheme, so the
+    /// default is plaintext for loopback and onion services and TLS for everything else.
     pub(super) fn to(&self, authority: &Authority, through_tor: bool) -> Result<Way, RelayDown> {
         let inside = is_inside(authority.host());
         let all = self.told();
         let told = all.iter().find(|told| told.authority == *authority);
         let scheme = told.map_or(if inside { Scheme::Http } else { Scheme::Https }, |t| t.scheme);
         let insecure = told.is_some_and(|told| told.insecure);
-        // Whoever runs the last of Tor's relays can be anybody.
+        // A Tor exit relay is untrusted.
         // req: TOR-05
         if through_tor && insecure && !inside {
             return if scheme == Scheme::Http { Err(RelayDown::Safety) } else { Ok(Way::Insisted) };
@@ -96,8 +94,8 @@ impl Ways {
     }
 }
 
-/// Whether nobody in between can read: loopback, or an onion service. A name is
-/// loopback only if no resolver is asked for it.
+/// Returns true if the path needs no TLS: loopback or an onion service. A name counts as loopback
+/// only if it needs no resolving.
 fn is_inside(host: &RelayHost) -> bool {
     match host {
         RelayHost::Onion(_) => true,
@@ -105,7 +103,7 @@ fn is_inside(host: &RelayHost) -> bool {
     }
 }
 
-/// Whether a host is this machine, without asking anybody.
+/// Returns true if `name` is loopback, without resolving it.
 pub fn is_loopback(name: &str) -> bool {
     name == LOCALHOST || name.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
 }
@@ -136,7 +134,7 @@ mod tests {
             ("127.0.0.1", Ok(Way::Verified)),
             ("198.51.100.1", Ok(Way::Plain)),
             ("198.51.100.2", Ok(Way::Unverified)),
-            // Nothing is said of these.
+            // These are not configured.
             ("127.9.9.9", Ok(Way::Plain)),
             ("::1", Ok(Way::Plain)),
             ("localhost", Ok(Way::Plain)),
@@ -149,7 +147,7 @@ mod tests {
         }
         let onion = Authority::new(RelayHost::Onion([1; 32]), 80).unwrap();
         assert_eq!(ways.to(&onion, false), Ok(Way::Plain));
-        // Another port is another relay.
+        // A different port is a different relay.
         let other = Authority::new(RelayHost::Name("198.51.100.1".into()), 1).unwrap();
         assert_eq!(ways.to(&other, false), Ok(Way::Verified));
     }

@@ -1,4 +1,4 @@
-//! Talking to a running node from another process.
+//! IPC client for a node that runs in another process.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -15,30 +15,29 @@ use super::lines::{Line, LineReader};
 use super::protocol::{ErrorKind, Request, RequestError, RequestLine, Response};
 use super::socket::{self, Reader, Writer};
 
-/// A line of an answer; histories are long.
+/// The maximum length of a response line. History responses can be large.
 const ANSWER_BYTES_MAX: usize = 64 * 1024 * 1024;
-/// Events that wait for a program that takes them slowly; further ones are counted
-/// and left out. Nobody waits for it: the answer that it may be waiting for stands
-/// behind them.
+/// Capacity of the event queue. Further events are counted and dropped. Backpressure could
+/// deadlock, because the consumer may be waiting for a response that is queued behind the events.
 const EVENTS_WAITING_MAX: usize = 256;
 
-/// Why a node cannot be talked to.
+/// An error communicating with a node.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ClientError {
     /// No node runs on this profile.
     #[error("torTalk is not running on this profile: start it with `tortalk run`")]
     NotRunning,
-    /// The socket belongs to someone else.
+    /// The socket belongs to another user.
     #[error("the control socket belongs to another user: check who owns the profile folder")]
     NotOurs,
     /// The connection broke.
     #[error("lost the connection to torTalk ({0}): check that it is still running")]
     Broken(io::ErrorKind),
-    /// The node answered something else than was asked.
+    /// The response does not match the request.
     #[error("the running torTalk is a different version: update the older of the two")]
     Answer,
-    /// The node has refused the request.
+    /// The node rejected the request.
     #[error("{0}")]
     Refused(#[from] RequestError),
 }
@@ -49,7 +48,7 @@ impl From<io::Error> for ClientError {
     }
 }
 
-/// A connection to the node of a profile; ends when it is dropped.
+/// A connection to a profile's node. Closed on drop.
 #[derive(Debug)]
 pub struct Client {
     writer: tokio::sync::Mutex<Writer>,
@@ -57,26 +56,26 @@ pub struct Client {
     reading: JoinHandle<()>,
 }
 
-/// Where lines from the node go.
+/// Routing table for responses and events.
 #[derive(Debug, Default)]
 struct Routes {
     last_id: u64,
     waiting: BTreeMap<u64, oneshot::Sender<Value>>,
     listener: Option<Listener>,
     closed: bool,
-    /// Why the node does not serve this connection.
+    /// The node's reason for rejecting this connection.
     refused: Option<RequestError>,
 }
 
-/// Whoever listens to events, and what they are still to be told.
+/// The event subscriber and its pending notifications.
 #[derive(Debug)]
 struct Listener {
     events: mpsc::Sender<EventLine>,
-    /// Events that found no room since the last one that did.
+    /// Events dropped since the last one that was queued.
     missed: u64,
-    /// When the last of them happened.
+    /// The time of the last dropped event.
     missed_at: u64,
-    /// The end of the node, if it is among them: it is told all the same.
+    /// The `Stopped` event, if the queue had no room for it. It is always delivered.
     stopped: Option<EventLine>,
 }
 
@@ -84,7 +83,8 @@ impl Client {
     /// Connects to the node that runs on the profile in `dir`.
     ///
     /// # Errors
-    /// [`ClientError::NotRunning`] when there is none.
+    ///
+    /// [`ClientError::NotRunning`] if no node is running.
     pub async fn connect(dir: &Path) -> Result<Self, ClientError> {
         let not_there = |error: io::Error| match error.kind() {
             io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused => ClientError::NotRunning,
@@ -100,11 +100,11 @@ impl Client {
         Ok(Self { writer: tokio::sync::Mutex::new(write), routes, reading })
     }
 
-    /// Sends a request and waits for its answer. Several may be under way.
+    /// Sends a request and waits for its response. Several requests may be in flight.
     ///
     /// # Errors
-    /// [`ClientError::Refused`] with the node's reason, or what is wrong with
-    /// the connection.
+    ///
+    /// [`ClientError::Refused`] with the node's reason, or a connection error.
     pub async fn request(&self, request: Request) -> Result<Response, ClientError> {
         let (answer, answered) = oneshot::channel();
         let id = {
@@ -119,7 +119,7 @@ impl Client {
         };
         let line = RequestLine { id, request };
         let written = self.writer.lock().await.write_all(&line.to_line()).await;
-        // Whoever closes the connection may have said why: that is read before its end.
+        // The node may have sent a reason before closing. The reader task sees it before EOF.
         let why = written.err().map_or(io::ErrorKind::UnexpectedEof, |error| error.kind());
         let mut answer = answered.await.map_err(|_| lock(&self.routes).why_closed(why))?;
         if let Some(error) = answer.get_mut("error") {
@@ -131,12 +131,13 @@ impl Client {
         Response::from_value(&line.request, ok).map_err(|_| ClientError::Answer)
     }
 
-    /// Asks for events. A second call takes them away from the first receiver.
+    /// Subscribes to events. A second call replaces the first receiver.
     ///
-    /// Whoever takes them too slowly gets [`NodeEvent::Missed`] in place of what was
-    /// left out. Answers never wait for events to be taken.
+    /// A slow consumer gets [`NodeEvent::Missed`] in place of the dropped events. Responses never
+    /// wait for events to be consumed.
     ///
     /// # Errors
+    ///
     /// As [`Client::request`].
     pub async fn events(&self) -> Result<mpsc::Receiver<EventLine>, ClientError> {
         let (sender, receiver) = mpsc::channel(EVENTS_WAITING_MAX);
@@ -172,7 +173,7 @@ async fn read_lines(read: Reader, routes: Arc<Mutex<Routes>>) {
                 let _gave_up = waiting.send(value);
             }
         } else if let Some(error) = value.get_mut("error") {
-            // It answers no request: it is about the connection.
+            // An error without a request id concerns the connection.
             lock(&routes).refused = serde_json::from_value(error.take()).ok();
         }
     }
@@ -182,7 +183,7 @@ async fn read_lines(read: Reader, routes: Arc<Mutex<Routes>>) {
         routes.waiting.clear();
         routes.listener.take()
     };
-    // Nothing stands behind these any more.
+    // No response can follow, so it is safe to wait for the consumer.
     if let Some(mut listener) = listener {
         for event in [listener.take_missed(), listener.stopped.take()].into_iter().flatten() {
             let _not_listening = listener.events.send(event).await;
@@ -190,8 +191,8 @@ async fn read_lines(read: Reader, routes: Arc<Mutex<Routes>>) {
     }
 }
 
-/// Tells whoever has missed events so as soon as they have room for it, also when
-/// no further event comes. Waits for ever while nothing was missed.
+/// Reports dropped events as soon as the queue has room, even if no further event arrives. Stays
+/// pending if none were dropped.
 async fn room_for_missed(routes: &Mutex<Routes>) {
     let behind = lock(routes).listener.as_ref().and_then(Listener::behind);
     let Some(events) = behind else { return std::future::pending().await };
@@ -199,7 +200,7 @@ async fn room_for_missed(routes: &Mutex<Routes>) {
     let mut routes = lock(routes);
     match &mut routes.listener {
         Some(listener) if room => listener.catch_up(),
-        // Nobody listens.
+        // The receiver is gone.
         listener => *listener = None,
     }
 }
@@ -216,13 +217,13 @@ impl Listener {
         Self { events, missed: 0, missed_at: 0, stopped: None }
     }
 
-    /// Hands an event over, or counts it.
+    /// Queues an event, or counts it as missed.
     fn tell(&mut self, event: EventLine) {
         self.catch_up();
         if self.missed > 0 {
             return self.miss(event);
         }
-        // Whoever no longer listens misses nothing.
+        // A closed receiver needs no count.
         if let Err(mpsc::error::TrySendError::Full(event)) = self.events.try_send(event) {
             self.miss(event);
         }
@@ -232,13 +233,13 @@ impl Listener {
         self.missed_at = event.at;
         match event.event {
             NodeEvent::Stopped => self.stopped = Some(event),
-            // The node has counted already.
+            // Add the events that the node itself dropped.
             NodeEvent::Missed { count } => self.missed = self.missed.saturating_add(count),
             _ => self.missed = self.missed.saturating_add(1),
         }
     }
 
-    /// Says how many were missed, if there is room for that.
+    /// Queues the count of missed events if there is room.
     fn catch_up(&mut self) {
         if self.missed > 0
             && let Ok(room) = self.events.clone().try_reserve_owned()
@@ -254,19 +255,19 @@ impl Listener {
         (count > 0).then_some(EventLine { at: self.missed_at, event })
     }
 
-    /// Where to wait for room, when something is to be told.
+    /// Returns the channel to wait on if missed events are still to be reported.
     fn behind(&self) -> Option<mpsc::Sender<EventLine>> {
         (self.missed > 0).then(|| self.events.clone())
     }
 }
 
-/// Nothing that holds the lock can panic; a poisoned map is still a map.
+/// Ignores poisoning: no holder of the lock can panic, and the map would remain valid.
 fn lock(routes: &Mutex<Routes>) -> std::sync::MutexGuard<'_, Routes> {
     routes.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl ClientError {
-    /// The kind of a refusal.
+    /// Returns the error kind if the node rejected the request.
     pub const fn kind(&self) -> Option<ErrorKind> {
         match self {
             Self::Refused(error) => Some(error.kind),

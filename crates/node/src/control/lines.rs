@@ -1,4 +1,4 @@
-//! Serving the control lines on any pair of a reader and a writer.
+//! Serves the control protocol on any reader and writer.
 
 use std::io;
 use std::sync::Arc;
@@ -13,39 +13,40 @@ use super::event::NodeEvent;
 use super::protocol::{AnswerLine, ErrorKind, Request, RequestError, RequestLine, Response};
 use crate::handle::{Events, Handle};
 
-/// Requests of one connection that are not answered yet.
+/// Maximum unanswered requests per connection.
 const IN_FLIGHT_MAX: usize = 64;
-/// Lines that wait for a client that reads slowly.
+/// Maximum lines queued for a slow client.
 const LINES_WAITING_MAX: usize = 64;
-/// How long a node that has stopped waits for a client to read its last lines.
+/// Grace period for a client to read the remaining lines after the node has stopped.
 const LAST_LINES: Duration = Duration::from_secs(5);
 
-/// What happens when the reader has come to its end.
+/// Behaviour when the reader reaches EOF.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AtEnd {
-    /// Whatever is not answered yet is answered, then serving ends.
+    /// Answer the outstanding requests, then stop serving.
     Close,
-    /// As [`AtEnd::Close`], but events are written until the node ends.
+    /// As [`AtEnd::Close`], but keep writing events until the node stops.
     KeepEvents,
 }
 
-/// From when on events are written.
+/// The point from which events are written.
 #[derive(Debug)]
 pub enum EventsFrom {
-    /// From the beginning: all of these.
+    /// From the start, using this subscription.
     Start(Events),
     /// From the first `events` request.
     Request,
 }
 
-/// Serves requests from `reader` on `writer` until the reader ends, the writer
-/// fails or the node has stopped.
+/// Serves requests from `reader` on `writer` until the reader ends, the writer fails or the node
+/// stops.
 ///
-/// Requests take effect in the order of their lines; answers may come in another
-/// order and bear the id of their request.
+/// Requests take effect in line order. Responses may arrive out of order and carry their request's
+/// id.
 ///
 /// # Errors
-/// When the reader fails. A writer that is gone is no error.
+///
+/// If the reader fails. A closed writer is not an error.
 pub async fn serve<R, W>(
     handle: Handle,
     reader: R,
@@ -58,7 +59,7 @@ where
     W: AsyncWrite + Unpin + Send + 'static,
 {
     let (lines, to_write) = mpsc::channel(LINES_WAITING_MAX);
-    // Ends with this future, also where nobody reads what it writes.
+    // The task is aborted with this future, even if the client has stopped reading.
     let mut writing = JoinSet::new();
     writing.spawn(write_lines(writer, to_write));
     let mut session = Session {
@@ -95,7 +96,7 @@ async fn write_the_rest(
 ) {
     while session.answers.join_next().await.is_some() {}
     if let Some(events) = session.events.take() {
-        // The forwarder ends by itself after the node's last event.
+        // The forwarder exits after the node's last event.
         if at_end == AtEnd::Close && !handle.has_stopped() {
             events.abort();
         }
@@ -134,7 +135,7 @@ impl Session {
         let permit = Arc::clone(&self.in_flight).acquire_owned().await;
         let permit = permit.expect("the semaphore is never closed");
         let events = matches!(request, Request::Events);
-        // Handed in here and not in the task: order of lines is order of effect.
+        // Submit before spawning the task, so that requests take effect in line order.
         let pending = self.handle.submit(request).await;
         if events {
             self.answer(Some(id), pending.outcome().await).await;
@@ -184,41 +185,42 @@ fn too_long() -> RequestError {
     RequestError::new(ErrorKind::TooLong, message)
 }
 
-/// What programs of Windows put in front of a text.
+/// The UTF-8 BOM, which Windows programs prepend to text.
 const BYTE_ORDER_MARK: &[u8] = &[0xef, 0xbb, 0xbf];
 
 /// One line, without its newline.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Line {
-    /// All of it.
+    /// A complete line.
     Whole(Vec<u8>),
-    /// It has so many bytes, which is over the limit, and was read past, not kept.
+    /// The length of a line that exceeded the limit and was discarded.
     TooLong(usize),
 }
 
-/// Reads lines and never holds more than the limit and one buffer. A byte-order mark in
-/// front of the first is left out.
+/// A line reader whose memory is bounded by the limit plus one buffer. Strips a byte-order mark
+/// from the first line.
 #[derive(Debug)]
 pub struct LineReader<R> {
     reader: R,
     limit: usize,
     line: Vec<u8>,
-    /// Bytes of the line so far, kept or not.
+    /// The length of the current line so far, including discarded bytes.
     bytes: usize,
     is_first: bool,
 }
 
 impl<R: AsyncBufRead + Unpin> LineReader<R> {
-    /// Reads lines of at most so many bytes.
+    /// Creates a reader for lines of at most `limit` bytes.
     pub const fn new(reader: R, limit: usize) -> Self {
         Self { reader, limit, line: Vec::new(), bytes: 0, is_first: true }
     }
 
-    /// The next line, or `None` at the end; a last line without a newline counts.
-    /// Nothing is lost when the future is dropped.
+    /// Returns the next line, or `None` at EOF. The last line need not end in a newline. Cancel
+    /// safe.
     ///
     /// # Errors
-    /// When the reader fails.
+    ///
+    /// If the reader fails.
     pub async fn next(&mut self) -> io::Result<Option<Line>> {
         loop {
             let buffer = self.reader.fill_buf().await?;

@@ -1,4 +1,4 @@
-//! Names of sockets that are short enough for the system.
+//! Works around the length limit of Unix socket paths.
 
 use std::fs::{self, File};
 use std::io;
@@ -9,26 +9,26 @@ use tortalk_model::entropy::Entropy as _;
 
 use crate::entropy::OsEntropy;
 
-/// Whether the system names the files behind descriptors.
+/// True if the OS exposes descriptors as paths (`/proc/self/fd`).
 const NAMES_DESCRIPTORS: bool = cfg!(any(target_os = "linux", target_os = "android"));
-/// The longest path of a Unix socket: its address has 108 bytes on Linux and 104 on macOS and
-/// others, with a zero at the end.
+/// The maximum length of a Unix socket path. The address holds 108 bytes on Linux and 104 on macOS
+/// and others, including the terminating NUL.
 const PATH_BYTES_MAX: usize = if NAMES_DESCRIPTORS { 107 } else { 103 };
 
-/// A name for a socket in a folder, however deep that is. It is good for as long as this is held.
+/// A short path to a socket in a directory of any depth. Valid until dropped.
 #[derive(Debug)]
 pub struct SocketPath {
     path: PathBuf,
     _way: Way,
 }
 
-/// How a folder is reached whose path is too long.
+/// The alias through which a directory with an overlong path is reached.
 #[derive(Debug)]
 enum Way {
     Straight,
-    /// Through a descriptor of it.
+    /// An open descriptor of the directory.
     Descriptor(#[expect(dead_code, reason = "it has to stay open")] File),
-    /// Through a link among the files of the session.
+    /// A symlink in the temporary directory.
     Link(#[expect(dead_code, reason = "it goes with this")] Link),
 }
 
@@ -44,10 +44,11 @@ impl Drop for Link {
 }
 
 impl SocketPath {
-    /// For the socket `name` in `dir`.
+    /// Returns a path for the socket `name` in `dir`.
     ///
     /// # Errors
-    /// Where a deep folder cannot be reached in another way.
+    ///
+    /// If the path is too long and no alias can be created.
     pub fn in_folder(dir: &Path, name: &str) -> io::Result<Self> {
         let path = dir.join(name);
         if path.as_os_str().len() <= PATH_BYTES_MAX {
@@ -56,7 +57,7 @@ impl SocketPath {
         if NAMES_DESCRIPTORS { Self::by_descriptor(dir, name) } else { Self::by_link(dir, name) }
     }
 
-    /// What the system is told.
+    /// Returns the path to pass to the OS.
     pub fn path(&self) -> &Path {
         &self.path
     }
@@ -68,7 +69,8 @@ impl SocketPath {
     }
 
     fn by_link(dir: &Path, name: &str) -> io::Result<Self> {
-        // Nobody can have made it before, and in a shared folder nobody else can change it.
+        // The name is unpredictable, so no other user can have created it, and in a shared
+        // directory no other user can replace it.
         let random: [u8; 8] = OsEntropy.bytes();
         let link = format!("tt-{}", data_encoding::HEXLOWER.encode(&random));
         let link = std::env::temp_dir().join(link);

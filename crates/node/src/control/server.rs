@@ -1,4 +1,4 @@
-//! The socket in the profile's folder.
+//! The IPC server on the control socket in the profile directory.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -15,25 +15,24 @@ use super::protocol::{AnswerLine, ErrorKind, RequestError, Response};
 use super::socket::{self, Listener, Stream};
 use crate::handle::Handle;
 
-/// Clients at one time.
+/// Maximum concurrent clients.
 const CLIENTS_MAX: usize = 64;
-/// Who has taken nothing of what is written to them for this long gives their place to
-/// somebody who has none.
+/// A client that has not read for this long can be evicted to make room for a new one.
 const STUCK_FOR: Duration = Duration::from_secs(1);
-/// A client that does not read may hold up the end of the node for this long.
+/// Maximum time a client that does not read can delay shutdown.
 const FLUSH_MAX: Duration = Duration::from_secs(1);
 
-/// Why there is no control socket.
+/// An error creating the control socket.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ControlError {
-    /// Something else bears the socket's name.
+    /// The path exists and is not a socket.
     #[error("{} is not a socket: move it away and start again", path.display())]
     NotASocket {
         /// The file.
         path: PathBuf,
     },
-    /// The system does not let the socket be made.
+    /// The OS failed to create the socket.
     #[error(
         "{}: cannot create the control socket ({error}): check the folder's permissions",
         path.display()
@@ -41,7 +40,7 @@ pub enum ControlError {
     Io {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         error: io::Error,
     },
 }
@@ -50,13 +49,13 @@ pub enum ControlError {
 pub(crate) struct ControlSocket(Listener);
 
 impl ControlSocket {
-    /// Makes the socket in `dir`, for its owner alone. The caller holds the profile's lock.
+    /// Creates the socket in `dir`, accessible only to its owner. The caller holds the profile
+    /// lock.
     pub(crate) fn bind(dir: &Path) -> Result<Self, ControlError> {
         Listener::bind(dir).map(Self)
     }
 
-    /// Serves clients until the node has stopped, and then what they still wait
-    /// for.
+    /// Serves clients until the node stops, then flushes their pending output.
     pub(crate) async fn serve(mut self, handle: Handle) {
         let mut clients = JoinSet::new();
         let mut places: Vec<Place> = Vec::new();
@@ -96,7 +95,7 @@ impl ControlSocket {
             match self.0.accept().await {
                 Ok(stream) => return stream,
                 Err(error) => {
-                    // Too many open files, most likely: that ends by itself.
+                    // Most likely descriptor exhaustion, which is transient.
                     tracing::warn!(%error, "cannot accept on the control socket");
                     tokio::time::sleep(Duration::from_millis(100)).await;
                 }
@@ -105,17 +104,17 @@ impl ControlSocket {
     }
 }
 
-/// Somebody who is served.
+/// A connected client.
 struct Place {
     client: AbortHandle,
     stuck: Stuck,
 }
 
-/// Since when somebody takes nothing of what is written to them, while they do not.
+/// The time since which writes to a client have been blocked, if they are.
 type Stuck = Arc<Mutex<Option<Instant>>>;
 
-/// Ends the connection to whoever has been stuck longest, if that is long enough. A program
-/// that was only asleep connects again and asks for what it has missed.
+/// Evicts the client that has been stalled longest, if for long enough. A client that was merely
+/// suspended can reconnect and query what it missed.
 fn free_one(places: &mut Vec<Place>) -> bool {
     let since = |place: &Place| *place.stuck.lock().unwrap_or_else(PoisonError::into_inner);
     let stuck = places.iter().enumerate().filter_map(|(at, place)| Some((since(place)?, at)));
@@ -128,7 +127,7 @@ fn free_one(places: &mut Vec<Place>) -> bool {
     true
 }
 
-/// Says why a connection is closed. Nothing was written to it, so there is room.
+/// Rejects a connection with a busy error. The send buffer is still empty, so this cannot block.
 fn turn_away(stream: &Stream) {
     let message = format!(
         "too many clients are connected to torTalk on this profile (limit {CLIENTS_MAX}): close \
@@ -141,7 +140,7 @@ fn turn_away(stream: &Stream) {
     }
 }
 
-/// A writer that notes since when it is not taken from.
+/// A writer that records since when it has been blocked.
 struct Watched<W> {
     writer: W,
     stuck: Stuck,

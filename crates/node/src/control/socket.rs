@@ -1,6 +1,6 @@
-//! Where the control channel is, by system: a Unix socket, or a named pipe on Windows.
+//! The platform's IPC transport: a Unix socket, or a named pipe on Windows.
 //!
-//! Only the profile's owner comes in, or learns where it is.
+//! Only the profile's owner can connect or learn its address.
 
 #[cfg(unix)]
 mod unix;

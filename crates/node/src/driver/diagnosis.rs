@@ -1,4 +1,4 @@
-//! What was noticed of the network, for `diagnose`.
+//! Builds the network statistics for `diagnose`.
 
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -14,7 +14,7 @@ use crate::control::protocol::{
     BeaconLine, ClockLine, Diagnosis, DialLine, LinkLine, NeighbourLine, Response,
 };
 
-/// In place of an address.
+/// The placeholder address of an onion link.
 const OVER_TOR: &str = "Tor";
 
 impl NodeDriver {
@@ -33,7 +33,7 @@ impl NodeDriver {
         });
         let mut diagnosis = Diagnosis { links: links.collect(), ..Diagnosis::default() };
         diagnosis.clocks = self.clock_lines(core)?;
-        // Without a network there is nothing to notice.
+        // Without a network there are no statistics.
         let Some(links) = &self.context.links else {
             return Ok(Response::Diagnosis(Box::new(diagnosis)));
         };
@@ -71,7 +71,7 @@ impl NodeDriver {
         for (owner, offset_ms) in core.clock_offsets(self.context.clock.now()) {
             let (whose, relay) = match owner {
                 ClockOwner::Contact(identity) => (core.name_of(&identity)?, false),
-                // Those of other people are named nowhere.
+                // Other users' relays are never named.
                 ClockOwner::Relay(key) => (self.own_relay_url(&key).unwrap_or_default(), true),
             };
             lines.push(ClockLine { whose, relay, offset_ms });

@@ -92,11 +92,11 @@ impl Driver for NodeDriver {
         let to_self = self.context.to_self.clone();
         self.context.runtime.spawn(async move {
             if let Some(keys) = keys {
-                // What came of it the machine knows by the link.
+                // The state machine learns the result from the link itself.
                 let _linked = links.dial_onion(service, &keys.client).await;
             }
             let ended = DriverEvent::Mesh(Input::OnionDialled(dial));
-            // A node that has ended need not know.
+            // The node may have stopped.
             let _ended = to_self.send(ended).await;
         });
     }
@@ -187,7 +187,7 @@ impl NodeDriver {
         }
     }
 
-    /// There is a Tor that links can use: its keys are needed.
+    /// Supplies the onion keys once a Tor usable for links is available.
     fn give_onion_keys(&mut self) {
         match self.profile.onion_keys(&mut OsEntropy) {
             Ok(keys) => self.context.onions.have_keys(keys.clone()),

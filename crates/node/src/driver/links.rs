@@ -1,4 +1,4 @@
-//! The links that the machine knows of, and how to reach them.
+//! The links known to the state machine, and their command channels.
 
 use std::collections::BTreeMap;
 
@@ -19,8 +19,8 @@ impl LinkTable {
         self.0.remove(&link);
     }
 
-    /// Passes on what is to be done. What one link is to send now goes there as one order:
-    /// the peer gets it at once, and stores what follows from it in one commit.
+    /// Forwards actions to the links. A link's frames are batched into one command, so that the
+    /// peer receives them together and stores the result in one commit.
     pub(super) fn apply(&self, actions: Vec<LinkAction>) {
         let mut together = BTreeMap::<LinkId, Vec<Frame>>::new();
         for action in actions {
@@ -45,7 +45,7 @@ impl LinkTable {
 
     fn order(&self, link: LinkId, order: LinkOrder) {
         if let Some(orders) = self.0.get(&link) {
-            // A link that has just ended takes no orders; its LinkDown follows.
+            // The link may have just closed. Its LinkDown follows.
             let _ended = orders.send(order);
         }
     }

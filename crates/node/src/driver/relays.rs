@@ -1,4 +1,4 @@
-//! The relays of the machine, and those of the settings.
+//! Connects the state machine to relay connections and to the configured relays.
 
 use tortalk_engine::{Core, relay_state, where_is};
 use tortalk_keys::relay::{Authority, RelayAddress};
@@ -18,7 +18,7 @@ use crate::control::protocol::{ContactRelay, RelayLine, RelayState, Unreached};
 const RELAY_STATES_MAX: usize = 1024;
 
 impl NodeDriver {
-    /// Lets go of every relay, for a machine that will know of none.
+    /// Disconnects all relays before the state machine is rebuilt.
     pub(super) fn lose_relays(&mut self) {
         if let Some(relays) = &mut self.context.relays {
             relays.disconnect_all();
@@ -58,15 +58,14 @@ impl NodeDriver {
         ContactRelay::new(where_is(relay), state, reason)
     }
 
-    /// A relay of the settings as it stands there.
+    /// Returns a configured relay's URL as written in the settings.
     pub(super) fn own_relay_url(&self, relay: &RelayKey) -> Option<String> {
         let own = self.context.own_relays.iter().find(|own| own.key == Some(*relay))?;
         Some(own.url.to_string())
     }
 
-    /// The settings name other relays from now on. Those that are new are asked for
-    /// their keys where none is set; those that are left are let go of with the next
-    /// look.
+    /// Applies a changed relay list. New relays without a configured key are asked for it. Removed
+    /// relays are disconnected at the next check.
     pub(super) fn change_own_relays(&mut self, settings: &Settings) {
         let old = core::mem::take(&mut self.context.own_relays);
         let known = |relay: OwnRelay| {
@@ -84,7 +83,7 @@ impl NodeDriver {
         }
     }
 
-    /// The relays of the settings that an invite with these has room for and does not name.
+    /// Returns the configured relays that would fit in an invite besides `named` but are not in it.
     pub(super) fn relays_left_out(&self, named: &[RelayAddress]) -> Vec<String> {
         let is_named = |own: &&OwnRelay| named.iter().any(|relay| Some(relay.key()) == own.key);
         let own = &self.context.own_relays;
@@ -93,7 +92,7 @@ impl NodeDriver {
         left_out.take(room).map(|own| own.url.to_string()).collect()
     }
 
-    /// Notes the key that a relay of ours has shown, or that it has not.
+    /// Records the result of fetching the key of one of our relays.
     pub(super) fn learned(
         &mut self,
         core: &Core,
@@ -114,12 +113,12 @@ impl NodeDriver {
         }
     }
 
-    /// Why a relay is not reached or not used, where that is known.
+    /// Returns the reason a relay is unreachable or unused, if known.
     fn reason(&self, core: &Core, relay: &Authority) -> Option<Unreached> {
         self.context.relays.as_ref()?.reason(relay, self.time_of_others(core))
     }
 
-    /// What the clocks of others say, the one in the middle; `None` where nobody is connected.
+    /// Returns the median time of connected peers and relays, or `None` if there are none.
     fn time_of_others(&self, core: &Core) -> Option<UnixMillis> {
         let now = self.context.clock.now();
         let mut offsets: Vec<i64> = core.clock_offsets(now).into_iter().map(|(_, ms)| ms).collect();
@@ -128,8 +127,7 @@ impl NodeDriver {
         Some(UnixMillis(now.wall.0.saturating_add_signed(*middle)))
     }
 
-    /// The relays of the settings, then those taken from an invite, and how it
-    /// stands with each.
+    /// Returns the state of the configured relays, followed by those adopted from invites.
     pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
         let relays = self.context.relays.as_ref();
         let state = |key: Option<RelayKey>, trouble: Option<RelayDown>| {
@@ -159,7 +157,7 @@ impl NodeDriver {
     }
 }
 
-/// What is to be told of a relay of ours; `None` for what was told last.
+/// Returns the event for one of our relays, or `None` if this state was already reported.
 fn news_of(own: &mut OwnRelay, state: RelayState, reason: Option<Unreached>) -> Option<NodeEvent> {
     if own.told.replace(state) == Some(state) {
         return None;

@@ -1,4 +1,4 @@
-//! Safety, as people see and switch it.
+//! Reports and switches Safety on behalf of clients.
 
 use std::collections::BTreeMap;
 
@@ -21,8 +21,8 @@ use crate::control::protocol::{
 use crate::discovery::networks::TrustError;
 
 impl NodeDriver {
-    /// How it stands. Where the store fails the ways are left out: that is told by
-    /// itself, and Safety is to be seen all the same.
+    /// Returns the state of Safety. If the store fails, the routes are omitted: that error is
+    /// reported separately, and Safety must stay visible.
     pub(super) fn safety(&self, core: &mut Core) -> Safety {
         let shown = self.context.safety.shown();
         Safety {
@@ -42,7 +42,7 @@ impl NodeDriver {
         }
     }
 
-    /// Switches it, and has it so at the next start.
+    /// Switches Safety and persists the choice.
     pub(super) fn set_safety(&mut self, core: &mut Core, on: bool) -> Result<Response, QueryError> {
         // An unreadable file is reported below, when it cannot be written either.
         if on && let Ok(settings) = Settings::load(&self.settings_file()) {
@@ -55,7 +55,7 @@ impl NodeDriver {
         };
         match change.write(&self.settings_file()) {
             Ok(_) => self.want_safety(core, on),
-            // Whoever wants to be safe now is, whatever the disk says.
+            // Switching on takes effect even if the write fails.
             Err(error) if on => {
                 self.want_safety(core, on);
                 return Err(QueryError::Refused(not_kept(&error)));
@@ -65,8 +65,7 @@ impl NodeDriver {
         Ok(self.safety_answer(core))
     }
 
-    /// The user said so, and whoever opens connections is to know. Nothing but a request
-    /// leads here.
+    /// Passes the user's choice to the components that open connections. Only a request leads here.
     // req: TOR-09
     pub(super) fn want_safety(&mut self, core: &mut Core, on: bool) {
         if self.context.safety.want(|wanted| wanted.on = on) {
@@ -75,8 +74,7 @@ impl NodeDriver {
         self.tell_safety(core);
     }
 
-    /// Trusts the network that an interface is on, or trusts it no more: at once, and at the
-    /// next start.
+    /// Trusts or distrusts an interface's current network, immediately and persistently.
     pub(super) fn trust(
         &mut self,
         core: &mut Core,
@@ -91,7 +89,7 @@ impl NodeDriver {
             };
             QueryError::Refused(RequestError::new(kind, error.to_string()))
         })?;
-        // Whoever opens connections tells of the change a moment later.
+        // Read the list directly, because the egress publishes the change slightly later.
         let now = networks.list().borrow().iter().map(Into::into).collect();
         if let Some(network) = kept {
             let in_force = &mut self.in_force.network.trusted;
@@ -122,7 +120,7 @@ impl NodeDriver {
         Response::Safety(Box::new(self.safety(core)))
     }
 
-    /// Tells whoever listens when something has changed.
+    /// Emits a Safety event if the state has changed.
     pub(super) fn look_after_safety(&mut self, core: &mut Core) {
         if self.context.safety.has_moved() {
             self.tell_safety(core);
@@ -134,7 +132,8 @@ impl NodeDriver {
         self.tell(NodeEvent::Safety(Box::new(safety)));
     }
 
-    /// Relays of ours, then whoever is linked: each once, by the link that came last.
+    /// Lists the routes to our relays, then to linked peers. Each peer appears once, with its most
+    /// recent link.
     fn ways(&self, core: &mut Core, shown: &Shown) -> Result<Vec<WayLine>, StoreError> {
         let set = self.context.own_relays.iter().map(|own| shown.way_to(&own.authority));
         let adopted = core.store().adopted_relays()?;

@@ -1,8 +1,8 @@
-//! What `settings.toml` says, and changing it.
+//! Reads and changes `settings.toml`.
 //!
-//! Name, visibility, receipts, carrying, relays and Safety hold at once, and so does the choice
-//! of Tor while none is in use. All else holds from the next start on: sockets and discovery are
-//! built with it.
+//! Name, visibility, receipts, carrying, relays and Safety take effect immediately, as does the
+//! choice of Tor while none is in use. Everything else needs a restart, because sockets and
+//! discovery are built from it.
 
 use std::path::PathBuf;
 
@@ -22,7 +22,7 @@ use crate::control::protocol::{
 use crate::discovery::interfaces;
 use crate::profile::check_onions;
 
-/// What a change of the settings is about.
+/// The category of a settings change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Matter {
     Name,
@@ -31,7 +31,7 @@ enum Matter {
     Carrying,
     Relays,
     Safety,
-    /// What holds from the next start on.
+    /// A setting that takes effect after a restart.
     Start,
 }
 
@@ -55,15 +55,15 @@ impl Matter {
 }
 
 impl NodeDriver {
-    /// The settings as the file has them now.
+    /// Returns the settings currently in the file.
     pub(super) fn settings(&self) -> Result<Response, QueryError> {
         let settings = Settings::load(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error.into())))?;
         Ok(self.settings_line(&settings))
     }
 
-    /// The command that a change becomes, where the machine has to know; `None` where
-    /// it is only to be written. Refuses what the settings would refuse.
+    /// Validates a change and returns its state machine command, or `None` if it only needs to be
+    /// written.
     pub(super) fn validate_change(
         &self,
         request: &Request,
@@ -74,7 +74,7 @@ impl NodeDriver {
         let bad =
             |error: &dyn ToString| RequestError::new(ErrorKind::BadSetting, error.to_string());
         check_onions(&settings).map_err(|error| bad(&error))?;
-        // What stood there at the start may stay, so that it can be mended one by one.
+        // Accept the bridges already in effect, so that invalid ones can be fixed one at a time.
         let known = &self.in_force.tor.bridges;
         for bridge in settings.tor.bridges.iter().filter(|bridge| !known.contains(bridge)) {
             check_bridge(bridge).map_err(|error| bad(&error))?;
@@ -94,8 +94,8 @@ impl NodeDriver {
         Ok(Some((command, Box::new((change, settings)))))
     }
 
-    /// Makes a change that the machine knows of hold for those that are built anew and
-    /// for the next start.
+    /// Persists a change that the state machine has applied, for rebuilt state machines and for the
+    /// next start.
     pub(super) fn save_change(
         &mut self,
         config: &mut MeshConfig,
@@ -125,7 +125,7 @@ impl NodeDriver {
         written.map(|settings| self.settings_line(&settings)).map_err(|error| not_kept(&error))
     }
 
-    /// Makes a change that the machine need not know of.
+    /// Applies a change that does not involve the state machine.
     pub(super) fn change_settings(
         &mut self,
         core: &mut Core,
@@ -169,7 +169,7 @@ impl NodeDriver {
         }
     }
 
-    /// Others see this node so from now on.
+    /// Applies a new visibility.
     pub(super) fn show_to(&mut self, visibility: Visibility) {
         self.in_force.network.visibility = match visibility {
             Visibility::Everyone => tortalk_settings::Visibility::Everyone,
@@ -179,8 +179,7 @@ impl NodeDriver {
         self.context.visibility.send_replace(visibility);
     }
 
-    /// Writes a setting that holds already, so that it holds after the next
-    /// start too.
+    /// Persists a setting that is already in effect.
     pub(super) fn keep_setting(
         &self,
         section: &str,
@@ -227,8 +226,8 @@ impl NodeDriver {
     }
 }
 
-/// The settings without what says the same in two ways, and without the keys and onion
-/// services of relays: they are learned and written down while the node runs.
+/// Normalises settings for comparison. Also drops the relays' keys and onion addresses, which are
+/// learned and written while the node runs.
 fn comparable(settings: &Settings) -> Settings {
     let mut settings = settings.clone();
     settings.user.username = settings.user.username.filter(|name| !name.is_empty());
@@ -240,7 +239,7 @@ fn comparable(settings: &Settings) -> Settings {
     settings
 }
 
-/// The change that a request asks for.
+/// Converts a request to a settings change.
 fn change_of(request: &Request) -> Result<Change, RequestError> {
     let bad = |message: &str| RequestError::new(ErrorKind::BadSetting, message);
     Ok(match request {
@@ -274,7 +273,7 @@ fn change_of(request: &Request) -> Result<Change, RequestError> {
     })
 }
 
-/// A value as the settings can have it, `Some(None)` for the default.
+/// Converts JSON to a setting's value. `Some(None)` means the default.
 fn value_of(json: &Json) -> Option<Option<Value>> {
     Some(Some(match json {
         Json::Null => return Some(None),
@@ -289,7 +288,7 @@ fn value_of(json: &Json) -> Option<Option<Value>> {
     }))
 }
 
-/// To whom a node shows itself, as the machine takes it.
+/// Converts the configured visibility to the state machine's type.
 pub(crate) const fn seen_by(visibility: tortalk_settings::Visibility) -> Visibility {
     match visibility {
         tortalk_settings::Visibility::Everyone => Visibility::Everyone,
@@ -298,7 +297,7 @@ pub(crate) const fn seen_by(visibility: tortalk_settings::Visibility) -> Visibil
     }
 }
 
-/// The word for it in the settings.
+/// Returns the visibility's string in the settings file.
 pub(super) const fn word(value: Visibility) -> &'static str {
     match value {
         Visibility::Everyone => "everyone",
@@ -307,7 +306,7 @@ pub(super) const fn word(value: Visibility) -> &'static str {
     }
 }
 
-/// Why nothing has changed.
+/// Builds the error for a change that was not applied.
 pub(super) fn refused(error: &SetError) -> RequestError {
     let kind = match error {
         SetError::Unwritable { .. }
@@ -319,13 +318,13 @@ pub(super) fn refused(error: &SetError) -> RequestError {
     RequestError::new(kind, error.to_string())
 }
 
-/// What somebody is told whose change holds and could not be written.
+/// Builds the error for a change that is in effect but could not be persisted.
 pub(super) fn not_kept(error: &SetError) -> RequestError {
     let message = format!("the change applies only until torTalk stops: {error}");
     RequestError::new(ErrorKind::SettingsFailed, message)
 }
 
-/// The names of the interfaces that are up; none where the system does not tell.
+/// Returns the names of the interfaces that are up, or none if the OS query fails.
 fn interfaces_here() -> Vec<String> {
     let mut names: Vec<String> =
         interfaces::all().unwrap_or_default().into_iter().map(|found| found.name).collect();

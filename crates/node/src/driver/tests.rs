@@ -144,7 +144,7 @@ impl Bench {
 
 type Answered = oneshot::Receiver<Result<Response, RequestError>>;
 
-/// A request of the asker with this number.
+/// Builds a request from the client with this id.
 fn asked(asker: u64, request: Request) -> (DriverEvent, Answered) {
     let (answer, answered) = oneshot::channel();
     (DriverEvent::Request(Asker::new(asker), Box::new(request), answer), answered)

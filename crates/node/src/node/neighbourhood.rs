@@ -1,4 +1,4 @@
-//! What a node knows of who is around: discovery and the peers of the settings.
+//! Sources of peer addresses: discovery and the configured static peers.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -18,12 +18,12 @@ use crate::discovery::{Discovery, DiscoveryEvent, DiscoveryOptions, Use};
 use crate::driver::{DriverEvent, EngineContext};
 use crate::entropy::OsEntropy;
 
-/// Peers named in the settings are tried again this often.
+/// The retry interval for configured peers.
 const PEERS_EVERY: Duration = Duration::from_secs(30);
-/// Hints of discovery that wait; more are dropped and come again.
+/// Capacity of the discovery hint queue. Excess hints are dropped and will recur.
 const HINTS_WAITING_MAX: usize = 256;
 
-/// Discovery and its ways to and from the engine.
+/// Connects discovery to the engine.
 pub(super) struct Neighbourhood {
     discovery: Discovery,
     hints: mpsc::Receiver<DiscoveryEvent>,
@@ -77,7 +77,7 @@ impl Neighbourhood {
         self.discovery.networks().clone()
     }
 
-    /// Runs until the node begins to end.
+    /// Runs until shutdown begins.
     pub(super) async fn run(mut self, links: Arc<Links>) {
         self.serve(&links).await;
         // A pending change to `nobody` rules out goodbye packets too.
@@ -97,7 +97,7 @@ impl Neighbourhood {
             tokio::select! {
                 biased;
                 () = links.stopping() => return,
-                // Before a beacon is sent on another network, or an address there is told.
+                // Handle this before sending a beacon or reporting an address on the new network.
                 Ok(()) = moves.changed() => {
                     // req: DSC-40
                     let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
@@ -110,7 +110,7 @@ impl Neighbourhood {
                 Ok(()) = networks.changed() => {}
                 changed = self.visibility.changed() => {
                     if changed.is_err() {
-                        return; // The engine has ended.
+                        return; // The engine has stopped.
                     }
                     self.apply_visibility();
                 }
@@ -143,9 +143,9 @@ impl Neighbourhood {
     }
 }
 
-/// Tells the machine of the peers in the settings, again and again: it dials
-/// those that are not linked. With Safety on nothing is resolved: the question
-/// itself would leave the network in the clear.
+/// Periodically reports the configured peers to the state machine, which dials those that are not
+/// linked. With Safety on, names are not resolved, because the DNS query would leave the network in
+/// cleartext.
 pub(super) async fn name_peers(
     peers: Vec<HostPort>,
     to_engine: mpsc::Sender<DriverEvent>,

@@ -1,4 +1,4 @@
-//! The control socket from another program's side.
+//! Tests the control socket from a client's side.
 
 use std::os::unix::fs::PermissionsExt as _;
 
@@ -172,7 +172,7 @@ async fn an_answer_behind_many_events_comes_to_who_does_not_take_them() {
         }
         write.write_all(b"{\"id\":2,\"ok\":{}}\n").await.unwrap();
         ended.await.unwrap();
-        // More than there is room for once more, the end among them.
+        // Overflow the queue again, including the final event.
         for _ in 0..EVENTS {
             write.write_all(b"{\"at\":7,\"event\":\"store_works\"}\n").await.unwrap();
         }
@@ -183,7 +183,7 @@ async fn an_answer_behind_many_events_comes_to_who_does_not_take_them() {
     let answer = tokio::time::timeout(DEADLINE, client.request(Request::Stop)).await;
     assert!(matches!(answer.expect("an answer"), Ok(Response::Done {})));
 
-    // Nothing follows, and what was missed is told nevertheless.
+    // Missed events are reported even though no further event follows.
     let mut next = async || tokio::time::timeout(DEADLINE, events.recv()).await.expect("an event");
     let mut taken = 0;
     let missed = loop {
@@ -210,7 +210,7 @@ async fn an_answer_behind_many_events_comes_to_who_does_not_take_them() {
     assert_eq!(counted.sum::<u64>(), EVENTS, "each is told or counted");
 }
 
-/// Programs that talk to one node at a time.
+/// The maximum number of concurrent clients.
 const PLACES: usize = 64;
 
 async fn status(dir: &std::path::Path) -> Result<Response, ClientError> {
@@ -232,7 +232,7 @@ async fn one_program_too_many_is_told_so() {
     assert_eq!(refused.kind(), Some(ErrorKind::Busy), "{refused}");
     assert!(refused.to_string().contains("close one and try again"), "{refused}");
     clients.pop();
-    // Whoever goes is noticed in a moment.
+    // A disconnect is noticed shortly.
     let until = tokio::time::Instant::now() + DEADLINE;
     while let Err(refused) = status(&alice.dir).await {
         assert_eq!(refused.kind(), Some(ErrorKind::Busy), "{refused}");
@@ -247,7 +247,7 @@ async fn programs_that_do_not_read_keep_nobody_out() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let (a, b) = (alice.start_quiet().await, bob.start_quiet().await);
     a.add(&b).await;
-    // More than the kernel keeps for who does not read.
+    // More than the kernel buffers for a client that does not read.
     for _ in 0..8 {
         a.send("bob", &"x".repeat(60_000)).await;
     }
@@ -264,7 +264,7 @@ async fn programs_that_do_not_read_keep_nobody_out() {
             assert!(tokio::time::Instant::now() < until, "nobody gives place");
         }
     }
-    // Those who begin to read have lost nothing while nobody needed their place.
+    // A client that resumes reading has lost nothing, as long as its slot was not needed.
     let mut last = BufReader::new(deaf.pop().unwrap()).lines();
     let answer = tokio::time::timeout(DEADLINE, last.next_line()).await.unwrap().unwrap().unwrap();
     assert!(answer.starts_with("{\"id\":1,\"ok\":"), "{}", &answer[..80]);

@@ -1,4 +1,4 @@
-//! One profile in two places, and older copies that were put back.
+//! One profile used in two places, and restored backups.
 
 use std::fs;
 use std::path::Path;
@@ -45,8 +45,8 @@ async fn two_nodes_of_one_profile_notice_each_other_and_one_does_not_notice_itse
     b.stop().await;
 }
 
-/// The files of the database alone are written over, which the file system does not
-/// tell of, as for the picture of a whole disk.
+/// Only the database files are overwritten, which the location fingerprint does not detect, as when
+/// a disk image is restored.
 #[tokio::test(flavor = "multi_thread")]
 async fn who_does_not_notice_that_the_store_is_older_is_told_by_a_contact() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));

@@ -1,4 +1,4 @@
-//! Whole nodes with real profiles, sockets and files, on loopback.
+//! Integration tests: complete nodes with real profiles, sockets and files, on loopback.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod control;

@@ -1,4 +1,4 @@
-//! Nodes that link over Tor alone: no relay, no neighbours, real Tor processes.
+//! Nodes that link only over Tor: no relay, no neighbours, real Tor processes.
 
 use std::fs;
 use std::time::Duration;
@@ -17,10 +17,10 @@ use tortalk_tor::{Options, PortAddress, Tor, onion_name};
 
 use crate::support::{DEADLINE, Person, Room, Running};
 
-/// How often is looked for what no event tells.
+/// The polling interval for conditions that have no event.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// Somebody whose private Tor is in the test network and in no other.
+/// Creates a user whose private Tor joins only the test network.
 fn person(name: &'static str, network: &TorNetwork) -> Person {
     let person = Person::new(name);
     let folder = person.dir.join("tor");
@@ -31,7 +31,7 @@ fn person(name: &'static str, network: &TorNetwork) -> Person {
     person
 }
 
-/// Runs with Safety on. Nobody is heard, not even on this machine.
+/// Starts a node with Safety on and no discovery, not even on loopback.
 async fn start(person: &Person) -> Running {
     let change = |options: &mut tortalk_node::NodeOptions| {
         let settings = options.settings.as_mut().unwrap();
@@ -50,7 +50,7 @@ impl Running {
         }
     }
 
-    /// The onion service in the own card, when there is one that others can find.
+    /// Returns the onion address in the node's card, once it is reachable.
     async fn onion(&mut self) -> OnionAddress {
         self.until_onion_up().await;
         let named = async {
@@ -65,9 +65,9 @@ impl Running {
         tokio::time::timeout(DEADLINE, named).await.expect("a card that names it")
     }
 
-    /// Until Tor has stored a descriptor for whoever is a contact now.
+    /// Waits until Tor has published a descriptor for the current contacts.
     async fn until_onion_up(&mut self) {
-        // One that is up already is announced anew for them.
+        // A service that is already up is republished for them.
         for state in [OnionServiceState::Announcing, OnionServiceState::Up] {
             let is_so = |event: &NodeEvent| match event {
                 NodeEvent::Safety(safety) => safety.onion_service == state,
@@ -92,7 +92,7 @@ impl Running {
         self.until(&format!("link with {other}"), is_other).await;
     }
 
-    /// The way to each contact who is linked.
+    /// Returns the route to each linked contact.
     async fn ways(&self) -> Vec<(String, Way)> {
         match self.ask(Request::Safety).await {
             Ok(Response::Safety(safety)) => {
@@ -103,8 +103,8 @@ impl Running {
     }
 }
 
-/// `first` takes the other's card, and then the other `first`'s: whoever comes second finds an
-/// open door.
+/// Exchanges cards, `first` importing first, so that the second node finds itself already
+/// authorised.
 async fn befriend(first: &mut Running, second: &mut Running) {
     first.import(second).await;
     first.until_onion_up().await;
@@ -129,7 +129,7 @@ async fn contacts_write_over_tor_without_a_relay() {
     assert_eq!(alice.ways().await, [("bob".to_owned(), Way::Onion)]);
     assert_eq!(bob.ways().await, [("alice".to_owned(), Way::Onion)]);
     alice.stop().await;
-    // Tor has no copy of the key on the disk: not as a file of its own, and not as bytes.
+    // Tor has no copy of the key on disk, neither as its own file nor inside another.
     let keys =
         profile::open(&people[0].dir, None).unwrap().onion_keys(&mut OsEntropy).unwrap().clone();
     let mut folders = vec![people[0].dir.join("tor")];
@@ -166,13 +166,13 @@ async fn who_is_removed_is_shut_out_and_the_others_stay_linked() {
     alice.ask(remove).await.unwrap();
     bob.until("end", |event| matches!(event, NodeEvent::PeerDown { .. })).await;
     alice.until_onion_up().await;
-    // Nothing has happened to Carol.
+    // Carol is unaffected.
     assert_eq!(alice.ways().await, [("carol".to_owned(), Way::Onion)]);
     let id = carol.send("alice", "still here").await;
     carol.until_delivered(&id).await;
     bob.stop().await;
     carol.stop().await;
-    // The service has the name that it had, and opens to Carol's key alone.
+    // The service keeps its address and accepts only Carol's key.
     let tor = Tor::start(Options {
         socks: Some(PortAddress::Tcp(network.socks())),
         control: Some(PortAddress::Tcp(network.control())),
@@ -212,7 +212,7 @@ async fn two_who_both_changed_their_contacts_while_apart_find_each_other() {
     befriend(&mut alice, &mut bob).await;
     alice.import(&carol).await;
     bob.import(&carol).await;
-    // Neither hears of what the other does.
+    // Neither learns of the other's changes.
     let changes = async |node: &Running| {
         node.ask(Request::Remove { who: "carol".to_owned() }).await.unwrap();
         node.import(&dave).await;

@@ -1,4 +1,4 @@
-//! Relays of the settings.
+//! Configured relays.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -72,8 +72,8 @@ async fn the_key_that_a_relay_shows_first_is_pinned_in_the_settings() {
     };
     tokio::time::timeout(DEADLINE, pinned).await.expect("the key in the settings");
     assert_eq!(Settings::load(&file).unwrap().relays[1].key, None);
-    // From then on the machine wants it: it is up, and named in invites when the
-    // mailboxes are registered there.
+    // The state machine now uses it: it comes up, and appears in invites once the mailboxes are
+    // registered there.
     until(&running, |relays| relays[0].state == RelayState::Up).await;
     let began = std::time::Instant::now();
     running.stop().await;
@@ -151,7 +151,7 @@ async fn relays_that_are_added_and_removed_while_the_node_runs_are_used_and_left
     })
     .await;
     assert_eq!(relays[1].url, dead);
-    // The card and invites follow.
+    // The card and invites are updated too.
     let invite = invite_with_a_relay(&running).await;
     let settings = running.ask(Request::Settings).await;
     let Ok(Response::Settings(line)) = settings else { panic!("{settings:?}") };
@@ -178,7 +178,7 @@ async fn who_has_no_relay_meets_somebody_over_that_of_their_invite() {
     let (alice, bob) = (Person::new("alice"), Person::new("bob"));
     let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
     std::fs::write(bob.dir.join(SETTINGS_FILE), settings).unwrap();
-    // Rooms of their own: nothing on the network leads from one to the other.
+    // Separate rooms, so that they cannot discover each other.
     let mut bob = bob.start_with(Room::new(), |_| {}).await;
     until(&bob, |relays| relays[0].state == RelayState::Up).await;
     let invite = invite_with_a_relay(&bob).await;
@@ -208,7 +208,7 @@ async fn who_has_no_relay_meets_somebody_over_that_of_their_invite() {
     bob.stop().await;
 }
 
-/// Somebody's address, once it names a relay.
+/// Returns a node's address once it includes a relay.
 async fn invite_with_a_relay(running: &Running) -> String {
     let named = async {
         loop {

@@ -1,4 +1,4 @@
-//! Strangers who send rubbish, or nothing, at every stage.
+//! Strangers that send garbage, or nothing, at every stage.
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -13,7 +13,7 @@ use tortalk_node::entropy::OsEntropy;
 
 use crate::support::{Person, Running};
 
-/// A stranger's end of a connection, as far as they wish to go.
+/// A stranger's end of a connection, which can stop at any stage.
 struct Stranger {
     stream: TcpStream,
     link: Link,
@@ -35,11 +35,11 @@ impl Stranger {
 
     fn send_output(&mut self) {
         let output = self.link.take_output();
-        // Being cut off is what some of this is about.
+        // Some of these tests expect to be disconnected.
         let _cut_off = self.stream.write_all(&output);
     }
 
-    /// Reads until an event comes; `None` when the node has closed.
+    /// Reads until the next event. Returns `None` if the node has closed the connection.
     fn event(&mut self) -> Option<LinkEvent> {
         let mut buffer = [0; 4096];
         loop {
@@ -56,7 +56,8 @@ impl Stranger {
         }
     }
 
-    /// The end of another test's process can interrupt a read that has a timeout.
+    /// Retries on interruption, since the exit of another test's process can interrupt a read with
+    /// a timeout.
     fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
         loop {
             match self.stream.read(buffer) {
@@ -126,7 +127,7 @@ async fn rubbish_at_every_stage_leaves_the_node_serving() {
         let started = Instant::now();
         (stranger.is_closed_by_the_node(), started.elapsed())
     });
-    // A whole handshake and then rubbish in place of the proof.
+    // A complete handshake, then garbage instead of the proof.
     let no_proof = blocking(move || {
         let mut stranger = Stranger::connect(port);
         stranger.send_output();
@@ -136,7 +137,7 @@ async fn rubbish_at_every_stage_leaves_the_node_serving() {
         let _cut_off = stranger.stream.write_all(&entropy::array::<200>(&mut OsEntropy));
         stranger.is_closed_by_the_node()
     });
-    // Authenticated, and then bytes that are no record.
+    // Authenticated, then bytes that are not a record.
     let no_record = blocking(move || {
         let mut stranger = Stranger::authenticate(port);
         let _cut_off = stranger.stream.write_all(&[1, 0]);
@@ -166,7 +167,7 @@ async fn a_thousand_open_sockets_keep_nobody_out() {
     .await;
     assert!(sockets.len() > 500, "only {} sockets", sockets.len());
     serves_an_honest_peer(&a).await;
-    // Sooner than their time is over, all but the newest of this address are closed.
+    // All but this address's newest sockets are evicted before their timeout.
     let started = Instant::now();
     let is_open = |mut socket: &TcpStream| {
         socket.set_nonblocking(true).unwrap();
@@ -197,7 +198,7 @@ async fn strangers_who_prove_themselves_are_bounded_too() {
         stranger.event()
     });
     assert_eq!(one_more.await, None, "there is no room for another stranger");
-    // A contact is let in all the same.
+    // A contact is still admitted.
     let bob = Person::new("bob");
     let b = bob.start_quiet().await;
     a.add(&b).await;

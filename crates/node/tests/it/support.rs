@@ -1,4 +1,4 @@
-//! People with profiles in temporary folders, and nodes that run on them.
+//! Test support: users with profiles in temporary directories, and their nodes.
 
 use std::net::{SocketAddr, UdpSocket};
 use std::path::PathBuf;
@@ -15,23 +15,23 @@ use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{self, Argon2Cost, NewProfile};
 use tortalk_node::{Events, Handle, Node, NodeOptions};
 
-/// Nothing here takes longer, also on a machine that is busy.
+/// A generous timeout, even for a busy host.
 pub(crate) const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Somebody with a profile.
+/// A user with a profile.
 pub(crate) struct Person {
     pub(crate) name: &'static str,
     _root: TempDir,
     pub(crate) dir: PathBuf,
 }
 
-/// Where beacons go in one test: no other test hears them.
+/// A test's private beacon groups, isolated from other tests.
 #[derive(Clone, Copy)]
 pub(crate) struct Room(Groups);
 
 impl Room {
     pub(crate) fn new() -> Self {
-        // The port stays unlikely to be anybody's while the test runs.
+        // The port is unlikely to be reused while the test runs.
         let socket = UdpSocket::bind("0.0.0.0:0").unwrap();
         Self(Groups { port: socket.local_addr().unwrap().port(), ..Groups::PROTOCOL })
     }
@@ -42,7 +42,7 @@ impl Person {
         Self::deep(name, "profile")
     }
 
-    /// A profile so many folders down as `path` says.
+    /// Creates a profile in the nested directory `path`.
     pub(crate) fn deep(name: &'static str, path: &str) -> Self {
         let root = TempDir::new().unwrap();
         let dir = root.path().join(path);
@@ -60,12 +60,12 @@ impl Person {
         Self { name, _root: root, dir }
     }
 
-    /// Runs with beacons on loopback.
+    /// Starts a node with beacons on loopback.
     pub(crate) async fn start(&self, room: Room) -> Running {
         self.start_with(room, |_| {}).await
     }
 
-    /// Runs without looking for anybody.
+    /// Starts a node without discovery.
     pub(crate) async fn start_quiet(&self) -> Running {
         self.start_with(Room::new(), |options| {
             options.settings.as_mut().unwrap().network.beacons = false;
@@ -84,7 +84,7 @@ impl Person {
         Running { name: self.name, node, handle, events }
     }
 
-    /// One whose events nobody has asked for yet.
+    /// Starts a node whose events have not been claimed yet.
     pub(crate) async fn node(&self, room: Room, change: impl FnOnce(&mut NodeOptions)) -> Node {
         let profile = profile::open(&self.dir, None).unwrap();
         let mut settings = profile.settings().clone();
@@ -96,7 +96,7 @@ impl Person {
     }
 }
 
-/// A node that runs.
+/// A running node.
 pub(crate) struct Running {
     pub(crate) name: &'static str,
     pub(crate) node: Node,
@@ -173,7 +173,7 @@ impl Running {
         said.filter_map(|message| message.text).collect()
     }
 
-    /// Takes events until one is what is waited for.
+    /// Consumes events until one matches.
     pub(crate) async fn until(
         &mut self,
         what: &str,
@@ -207,7 +207,7 @@ impl Running {
         self.until_all_delivered(&[id]).await;
     }
 
-    /// Until each of these is delivered, in whatever order.
+    /// Waits until all these messages are delivered, in any order.
     pub(crate) async fn until_all_delivered(&mut self, ids: &[&str]) {
         let mut waited_for: Vec<&str> = ids.to_vec();
         self.until("delivery", |event| {
@@ -225,7 +225,7 @@ impl Running {
         self.until("peer", |event| matches!(event, NodeEvent::PeerUp { .. })).await;
     }
 
-    /// Until both have each other's contact card and can write.
+    /// Waits until both have each other's contact card and can send messages.
     pub(crate) async fn until_contact_has_card(&mut self) {
         self.until(
             "contact card",

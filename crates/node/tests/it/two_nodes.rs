@@ -1,4 +1,4 @@
-//! Two people find each other and talk.
+//! Two nodes discover each other and exchange messages.
 
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, Visible};
@@ -109,7 +109,7 @@ async fn whoever_is_visible_to_contacts_only_does_not_answer_strangers() {
     b.add(&a).await;
     assert!(matches!(a.ask(Request::Dial { address }).await, Ok(Response::Dialled(_))));
     b.stop().await;
-    // It holds after the next start too.
+    // The setting is persisted too.
     let profile = tortalk_node::profile::open(&bob.dir, None).unwrap();
     let visibility = profile.settings().network.visibility;
     assert_eq!(visibility, tortalk_settings::Visibility::Contacts);
@@ -194,7 +194,7 @@ async fn who_asks_late_for_a_nodes_events_misses_nobody_who_came_before() {
     a.events = events;
     let up = a.until("peer_up", |event| matches!(event, NodeEvent::PeerUp { .. })).await;
     assert!(matches!(up, NodeEvent::PeerUp { identity: who, .. } if who == identity));
-    // They are given once; whoever asks again is told of what comes from then on.
+    // Past events are returned once. A second call gets only new ones.
     a.events = a.node.events();
     b.stop().await;
     a.until("peer_down", |event| {

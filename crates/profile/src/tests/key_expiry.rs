@@ -1,4 +1,4 @@
-//! Seeds end, by the clock and by nothing else.
+//! Seed erasure depends only on the clock.
 
 use tortalk_model::limits::SEALING_SEED_KEPT;
 use tortalk_model::{MonoMillis, Now};
@@ -11,12 +11,12 @@ use super::*;
 const HOUR: Duration = Duration::from_secs(3600);
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// When the seed of a new profile is due to be erased.
+/// Returns the time at which a new profile's seed is due for erasure.
 fn due() -> UnixMillis {
     NOW.saturating_sub(HOUR).saturating_add(SEALING_KEY_LIFE).saturating_add(SEALING_SEED_KEPT)
 }
 
-/// A profile that runs, with the clocks that it is shown.
+/// A running profile with simulated clocks.
 struct Running {
     profile: Profile,
     now: Now,
@@ -31,14 +31,14 @@ impl Running {
         running
     }
 
-    /// What is erased at a look.
+    /// Runs one check and returns the erased keys.
     fn look(&mut self) -> Vec<KeyId> {
         let erased = self.profile.erase_if_due(self.now, &mut OsEntropy);
         assert_eq!(erased.trouble, None);
         erased.keys
     }
 
-    /// Runs with a clock that goes on; what is erased meanwhile.
+    /// Advances the clocks by `duration` and returns the keys erased meanwhile.
     fn run(&mut self, duration: Duration) -> Vec<KeyId> {
         let end = self.now.mono + duration;
         let mut erased = Vec::new();
@@ -50,7 +50,7 @@ impl Running {
         erased
     }
 
-    /// The clock is set.
+    /// Sets the wall clock.
     fn set(&mut self, wall: UnixMillis) {
         self.now.wall = wall;
     }
@@ -64,12 +64,12 @@ impl Running {
     }
 }
 
-/// A profile with one key, and the key.
+/// Creates a profile with one key and returns the key's id.
 fn one_key(dir: &Path) -> KeyId {
     make(dir, None).expect("a new profile").keys.sealing[0].key_id
 }
 
-/// A profile whose key is erased at the next look but for `left`.
+/// Returns a running profile whose key has `left` of uptime until erasure.
 fn almost(dir: &Path, left: Duration) -> Running {
     let mut running = Running::start(dir, due());
     assert!(running.run(24 * HOUR - left).is_empty());
@@ -152,14 +152,14 @@ fn a_clock_a_year_ahead_for_less_than_a_day_erases_nothing() {
         for _ in 0..3 {
             assert!(running.run(23 * HOUR).is_empty());
             running.set(NOW);
-            // Each look takes an hour off.
+            // Each check subtracts an hour.
             assert!(running.run(24 * MINUTE).is_empty());
             if stops {
                 running.stop();
                 running = Running::start(&dir, NOW);
             } else {
                 assert!(running.look().is_empty());
-                // Noted, too: a crash now does not bring the count back.
+                // The decrease is persisted, so a crash does not restore the counter.
                 drop(running);
                 running = Running::start(&dir, ahead);
             }
@@ -203,7 +203,7 @@ fn a_seed_is_overwritten_in_place_before_it_loses_its_name() {
     let key = one_key(&dir);
     let mut running = almost(&dir, MINUTE);
     let path = dir.join("keys").join(format!("sealing-{key}.seed"));
-    // Another name of the same blocks.
+    // A hard link to the same blocks.
     let blocks = parent.path().join("blocks");
     fs::hard_link(&path, &blocks).expect("a second name");
     let before = fs::read(&blocks).expect("a seed");
@@ -269,7 +269,7 @@ fn what_an_error_ends_is_done_at_the_next_look() {
     let key = one_key(&dir);
     let mut running = almost(&dir, MINUTE);
     running.now.mono = running.now.mono + MINUTE;
-    // Two for the counts, one for the mark.
+    // Two syncs for the counters, one for marking the file.
     let Some(disk) = failing(Fault::SyncsLeft(3)) else { return };
     let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
     drop(disk);
@@ -290,7 +290,7 @@ fn copies_that_never_became_keys_are_erased_too() {
     fs::write(&copy, &sealed[..40]).expect("half a copy");
     let blocks = parent.path().join("blocks");
     fs::hard_link(&copy, &blocks).expect("a second name");
-    // Nothing of ours: a link is removed and what it points to is not.
+    // A foreign file: the symlink is removed, but its target is not.
     let other = parent.path().join("letter");
     fs::write(&other, "dear").expect("a letter");
     std::os::unix::fs::symlink(&other, keys.join(".intro.mailbox.new")).expect("a link");

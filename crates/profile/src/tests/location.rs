@@ -1,4 +1,4 @@
-//! By what a profile knows that it is a copy.
+//! Detecting that a profile is a copy.
 
 use std::time::Instant;
 
@@ -8,7 +8,7 @@ fn place_of(dir: &Path) -> Vec<u8> {
     open(dir, None).expect("it opens").place().expect("this system tells")
 }
 
-/// Does this with each file, for a file of the same name elsewhere.
+/// Calls `make` for each file and the path of the same name under `to`.
 fn each(from: &Path, to: &Path, make: fn(&Path, &Path)) {
     fs::create_dir_all(to).expect("a folder");
     for entry in fs::read_dir(from).expect("readable") {
@@ -18,7 +18,7 @@ fn each(from: &Path, to: &Path, make: fn(&Path, &Path)) {
     }
 }
 
-/// Copies a file as programs do that keep its times. One that is there is written into.
+/// Copies a file, preserving its mtime. An existing file is overwritten in place.
 fn copy(from: &Path, to: &Path) {
     fs::copy(from, to).expect("copied");
     let changed = fs::metadata(from).and_then(|from| from.modified()).expect("a time");
@@ -40,7 +40,7 @@ fn every_way_of_copying_makes_another_place_and_moving_does_not() {
     assert_ne!(place_of(&at("copy")), before);
     assert_eq!(place_of(&dir), before, "the original");
 
-    // Some replace the database alone, since all else has not changed.
+    // Some tools replace only the database, since nothing else has changed.
     each(&dir, &at("linked"), |from, to| fs::hard_link(from, to).expect("linked"));
     let before = place_of(&dir);
     assert_eq!(place_of(&at("linked")), before, "the same files");
@@ -48,8 +48,7 @@ fn every_way_of_copying_makes_another_place_and_moving_does_not() {
     fs::rename(at("new"), at("linked").join(STORE_FILE)).expect("replaced");
     assert_ne!(place_of(&at("linked")), before, "another database");
 
-    // A copy that is written into the files that are there. Times of files go on in
-    // steps of some milliseconds.
+    // Copy into the existing files. File timestamps have a granularity of several milliseconds.
     let (before, until) = (place_of(&dir), Instant::now() + Duration::from_secs(10));
     while place_of(&dir) == before {
         assert!(Instant::now() < until, "it looks the same");

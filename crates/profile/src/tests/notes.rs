@@ -1,4 +1,4 @@
-//! Notes of programs.
+//! Client-defined notes.
 
 use tortalk_testkit::secret_search::search;
 
@@ -36,7 +36,7 @@ fn a_note_is_there_after_the_next_start_and_gone_when_it_is_emptied() {
 #[test]
 fn neither_a_note_nor_its_name_can_be_read_without_the_key() {
     let (_parent, dir) = place();
-    // The key lies in clear beside it where there is no passphrase, and the note not.
+    // Without a passphrase the key is stored in cleartext, but the note is not.
     let profile = make(&dir, None).expect("a new profile");
     keep(&profile, "draft.0123456789abcdef", "nobody reads this yet").expect("a note");
     assert_eq!(search(&dir, b"nobody reads this yet"), []);

@@ -1,4 +1,4 @@
-//! The identity is lost or stolen, and the profile goes on.
+//! Recovery from a lost or stolen identity.
 
 use tortalk_keys::recovery::{Code, hash_of};
 use tortalk_model::IdentityKey;
@@ -18,7 +18,7 @@ fn hash(code: &Code) -> Option<tortalk_model::RecoveryHash> {
     Some(hash_of(&code.secret().public()))
 }
 
-/// Gives the code for the new identity.
+/// Rotates the identity and returns the new recovery code.
 fn move_on(profile: &mut Profile, code: &Code, greeting: &str) -> Result<Code, RecoveryError> {
     let next = profile.next_person(code, greeting, &mut OsEntropy)?;
     let own = next.code().clone();
@@ -39,7 +39,7 @@ fn the_code_is_in_no_file_and_its_hash_in_every_card() {
     let key = profile.key().clone();
     for (path, bytes) in contents(&dir) {
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default().to_owned();
-        // What is sealed is looked into, as whoever has the folder can.
+        // Also search the plaintext, which anyone with the directory can decrypt.
         let opened = key_files::open(&bytes, &name, &key).unwrap_or_default();
         for secret in [&code.as_bytes()[..], &seed] {
             assert!(!holds(&bytes, secret) && !holds(&opened, secret), "{name}");
@@ -126,8 +126,8 @@ fn a_failed_sync_while_moving_leaves_the_old_identity_or_the_new_one() {
     assert!(unchanged + unfinished < 200, "it never succeeded");
 }
 
-/// Released versions wrote `moving.person` under the old key, and failed for good on a
-/// subfolder of `keys/`.
+/// Released versions wrote `moving.person` under the old key, and failed permanently on a
+/// subdirectory of `keys/`.
 #[test]
 fn a_move_that_a_released_version_left_unfinished_is_completed_with_a_new_key() {
     let (_parent, dir) = place();
@@ -155,7 +155,7 @@ fn who_has_only_the_paper_comes_after_who_they_were() {
     let wrong = Code::from_bytes([8; 16]);
     let own = profile.come_after(lost(7), &wrong, &mut OsEntropy).expect("a disk");
     let own = own.expect("there was none");
-    // The right sheet was found.
+    // The user has found the right recovery sheet.
     assert_eq!(profile.come_after(lost(7), &paper, &mut OsEntropy), Ok(None));
     let another = profile.come_after(lost(8), &paper, &mut OsEntropy);
     assert_eq!(another, Err(RecoveryError::ComesAfterAnother));

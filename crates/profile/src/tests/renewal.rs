@@ -1,4 +1,4 @@
-//! Other secrets for contacts.
+//! Renewal of the contact secrets.
 
 use tortalk_model::limits::RETIRED_MAILBOX_KEPT;
 use tortalk_model::{MailboxKey, MonoMillis, Now};
@@ -43,7 +43,7 @@ fn new_secrets_for_contacts_are_kept_and_the_old_mailbox_for_a_while() {
     assert_eq!(after.intro_mailbox.public(), before.intro_mailbox.public());
     assert_eq!(after.intro_read_key, before.intro_read_key);
 
-    // The seed of the only key is due by then, too, and has time left.
+    // The only key's seed is also due by then, but has uptime left.
     let mut look = |wall| {
         let erased = profile.erase_if_due(Now { wall, mono: MonoMillis(0) }, &mut OsEntropy);
         assert_eq!((erased.keys, erased.trouble), (Vec::new(), None));
@@ -80,7 +80,7 @@ fn a_renewal_that_a_crash_ends_has_not_happened_and_can_be_made_again() {
     let (_parent, dir) = place();
     let mut profile = make(&dir, None).expect("a new profile");
     let first = contact_secrets(&profile);
-    // The moment after the old mailbox got its file.
+    // Simulate a crash just after the old mailbox's file is written.
     let until = NOW.saturating_add(DAY);
     let mailbox = profile.keys.mailboxes.contact.mailbox.clone();
     let file = profile
@@ -93,7 +93,7 @@ fn a_renewal_that_a_crash_ends_has_not_happened_and_can_be_made_again() {
     assert_eq!(contact_secrets(&profile), first);
     assert_eq!(retired(&profile), [], "a mailbox in use is not retired");
     assert!(!dir.join("keys").join(file).exists());
-    // A renewal that failed and was made again leaves two files of one mailbox.
+    // A failed and repeated renewal leaves two files for one mailbox.
     profile
         .keys
         .files

@@ -1,7 +1,8 @@
-//! Who fills the store, by where owners come from.
+//! Fair-share accounting of storage, by the origin of each mailbox's owner.
 //!
-//! In memory alone: from where somebody came is never written down. So it is known of the
-//! mailboxes whose owners have come since the relay began, and the others count together.
+//! Origins are kept only in memory and are never written to disk. They are therefore known only for
+//! mailboxes whose owners have connected since the relay started. All other mailboxes share one
+//! pool.
 
 use std::collections::BTreeMap;
 
@@ -9,20 +10,20 @@ use crate::rules::config::Quotas;
 use crate::rules::origin::{Origin, onion_part};
 use crate::store::MailboxId;
 
-/// What the mailboxes of each address hold, and how many they are.
+/// The bytes and number of mailboxes per origin.
 ///
-/// There is one entry for a mailbox at most, and one for an address that has one.
+/// There is at most one entry per mailbox, and one per origin that has a mailbox.
 #[derive(Debug, Default)]
 pub struct Shares {
     mailboxes: BTreeMap<MailboxId, Counted>,
     origins: BTreeMap<Origin, Sum>,
-    /// What all of these mailboxes hold, in bytes.
+    /// Total bytes in all tracked mailboxes.
     bytes: u64,
-    /// What those hold whose owners came over the relay's onion service, in bytes.
+    /// Bytes in mailboxes whose owners connected over the relay's onion service.
     onion_bytes: u64,
 }
 
-/// A mailbox, as it counts.
+/// A mailbox's origin and size.
 #[derive(Debug, Clone, Copy)]
 struct Counted {
     origin: Origin,
@@ -36,7 +37,8 @@ struct Sum {
 }
 
 impl Shares {
-    /// Whether so much more has room for this mailbox. `held` is what all mailboxes hold.
+    /// True if this mailbox's share has room for `cost` more bytes. `held` is the total of all
+    /// mailboxes.
     fn has_room(&self, mailbox: MailboxId, cost: u64, held: u64, quotas: &Quotas) -> bool {
         let Some(counted) = self.mailboxes.get(&mailbox) else {
             let unknown = held.saturating_sub(self.bytes);
@@ -49,7 +51,7 @@ impl Shares {
         self.fits(counted.origin, cost, quotas)
     }
 
-    /// Whether so much more has room in the part of who comes from there.
+    /// True if this origin's share has room for `cost` more bytes.
     fn fits(&self, origin: Origin, cost: u64, quotas: &Quotas) -> bool {
         if origin == Origin::Shared {
             return true;
@@ -66,7 +68,7 @@ impl Shares {
         true
     }
 
-    /// Whether who comes from there may have one more mailbox.
+    /// True if this origin may have one more mailbox.
     fn has_place(&self, origin: Origin, quotas: &Quotas) -> bool {
         let has_part = self.of(origin).mailboxes >= quotas.source_mailboxes();
         // req: RLY-81
@@ -80,7 +82,7 @@ impl Shares {
         self.origins.get(&origin).copied().unwrap_or_default()
     }
 
-    /// Counts a mailbox so from now on, and returns how it counted before.
+    /// Sets a mailbox's entry and returns the previous one.
     fn set(&mut self, mailbox: MailboxId, counted: Option<Counted>) -> Option<Counted> {
         let before = match counted {
             Some(counted) => self.mailboxes.insert(mailbox, counted),
@@ -111,7 +113,7 @@ impl Shares {
     }
 }
 
-/// The shares as one transaction changes them. Without its commit they are what they were.
+/// A transaction's changes to the shares, rolled back on drop unless committed.
 pub(super) struct Ledger<'s> {
     shares: &'s mut Shares,
     before: Vec<(MailboxId, Option<Counted>)>,
@@ -132,8 +134,9 @@ impl<'s> Ledger<'s> {
         self.shares.has_place(origin, quotas)
     }
 
-    /// The owner has proved itself from there. Where that part has no room for what the mailbox
-    /// holds, it counts as before: who has filled one part could else empty it into another.
+    /// Moves a mailbox to the origin from which its owner has authenticated. If that share has no
+    /// room, the mailbox stays where it is. Otherwise a client that filled one share could empty it
+    /// into another.
     pub(super) fn came_from(
         &mut self,
         mailbox: MailboxId,
@@ -150,19 +153,19 @@ impl<'s> Ledger<'s> {
         }
     }
 
-    /// A mailbox holds so much now.
+    /// Updates a mailbox's size.
     pub(super) fn holds(&mut self, mailbox: MailboxId, bytes: u64) {
         if let Some(&Counted { origin, .. }) = self.shares.mailboxes.get(&mailbox) {
             self.set(mailbox, Some(Counted { origin, bytes }));
         }
     }
 
-    /// A mailbox is there no more.
+    /// Removes a deleted mailbox.
     pub(super) fn forget(&mut self, mailbox: MailboxId) {
         self.set(mailbox, None);
     }
 
-    /// All of it has become durable.
+    /// Keeps the changes, once the transaction is durable.
     pub(super) fn keep(mut self) {
         self.before.clear();
     }

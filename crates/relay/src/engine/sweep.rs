@@ -1,4 +1,4 @@
-//! Forgetting what is due.
+//! Garbage collection of the store.
 
 use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::limits::relay::CARD_LIFE;
@@ -6,23 +6,23 @@ use tortalk_model::limits::relay::CARD_LIFE;
 use super::{ACKNOWLEDGED_REMEMBERED, Batch};
 use crate::store::StoreError;
 
-/// Rows that one sweep looks at.
+/// Maximum number of rows per sweep.
 pub(super) const SWEPT_MAX: usize = 1_024;
 
-/// Whether a sweep has left something to do.
+/// Indicates whether a sweep has left work.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sweep {
     /// Nothing is due.
     Done,
-    /// Another sweep would find something.
+    /// Another sweep would find more.
     More,
 }
 
 impl Batch<'_> {
-    /// Does some of what is due: forgets what was acknowledged, has expired or
-    /// belongs to nobody any more.
+    /// Deletes a bounded amount of data that is acknowledged, expired or no longer owned.
     ///
     /// # Errors
+    ///
     /// As [`Batch::begin`].
     pub fn sweep(&mut self) -> Result<Sweep, StoreError> {
         self.flush()?;

@@ -1,5 +1,5 @@
-//! The certificate in its files, which are read again when they change: another
-//! program renews them, and nobody restarts the relay for it.
+//! Hot reloading of the TLS certificate. Another program renews the files, and the relay is not
+//! restarted for it.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -8,10 +8,10 @@ use tokio::time::sleep;
 
 use crate::server::{Tls, TlsFiles};
 
-/// How often the files are looked at.
+/// Polling interval for the files.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
 
-/// Where a certificate lies.
+/// Paths of the certificate and its key.
 #[derive(Debug, Clone)]
 pub(super) struct Place {
     pub(super) certificate: PathBuf,
@@ -19,10 +19,11 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// Both files.
+    /// Reads both files.
     ///
     /// # Errors
-    /// Which one cannot be read, and why.
+    ///
+    /// The path that cannot be read, and the reason.
     pub(super) fn read(&self) -> Result<TlsFiles, String> {
         Ok(TlsFiles { certificate: read_text(&self.certificate)?, key: read_text(&self.key)? })
     }
@@ -32,8 +33,8 @@ fn read_text(path: &Path) -> Result<String, String> {
     std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Shows a new certificate from when it is there, or at once when somebody asks with
-/// a SIGHUP. `first` is what is shown now. Never returns.
+/// Reloads the certificate when its files change, or immediately on SIGHUP. `first` is the current
+/// one. Never returns.
 pub(super) async fn keep_fresh(tls: Tls, place: Place, first: TlsFiles, mut hangup: Hangup) {
     let (mut seen, mut decided) = (Ok(first.clone()), Ok(first));
     loop {
@@ -42,7 +43,7 @@ pub(super) async fn keep_fresh(tls: Tls, place: Place, first: TlsFiles, mut hang
             () = hangup.come() => true,
         };
         let found = place.read();
-        // The two files are written one after the other, so one look is not enough.
+        // The two files are written one after the other, so wait until two polls agree.
         let is_settled = found == seen;
         seen.clone_from(&found);
         if !is_asked && (!is_settled || found == decided) {
@@ -60,17 +61,18 @@ pub(super) async fn keep_fresh(tls: Tls, place: Place, first: TlsFiles, mut hang
     }
 }
 
-/// Somebody who asks this process to look at its files again.
+/// The SIGHUP listener, which requests a reload.
 pub(super) struct Hangup {
     #[cfg(unix)]
     signal: tokio::signal::unix::Signal,
 }
 
 impl Hangup {
-    /// From now on the signal ends this process no more.
+    /// Installs the handler, after which the signal no longer terminates the process.
     ///
     /// # Errors
-    /// When the system does not hand it over.
+    ///
+    /// If the handler cannot be installed.
     pub(super) fn listen() -> std::io::Result<Self> {
         Ok(Self {
             #[cfg(unix)]

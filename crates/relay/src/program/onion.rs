@@ -1,4 +1,4 @@
-//! The relay's own onion service: its Tor, and what people and clients hear of it.
+//! The relay's onion service: runs its Tor and announces it to the operator and to clients.
 
 use std::path::Path;
 
@@ -13,16 +13,17 @@ use super::{Failure, say};
 use crate::server::OnionListener;
 use crate::service::Relay;
 
-/// In the relay's folder: the service's key, Tor's own files, and the sockets between it and
+/// The relay's subdirectory for the service key, Tor's own files, and the sockets between Tor and
 /// the relay.
 pub(super) const FOLDER: &str = "tor";
-/// The port that clients name. Tor keeps streams to it on circuits that are meant to last.
+/// The service's virtual port. Tor uses long-lived circuits for streams to this port.
 const PORT: u16 = 8443;
 
-/// Starts a Tor for the relay in this folder. Returns it, and where it brings clients.
+/// Starts a Tor for the relay in this directory. Returns it and the listener for its clients.
 ///
 /// # Errors
-/// What keeps it from starting, and what people can do.
+///
+/// The reason that it cannot start, with the remedy.
 pub(super) async fn start(folder: &Path) -> Result<(Tor, OnionListener), Failure> {
     let folder = folder.join(FOLDER);
     let bound = OnionListener::bind(&folder).await;
@@ -38,8 +39,7 @@ pub(super) async fn start(folder: &Path) -> Result<(Tor, OnionListener), Failure
     Ok((tor, listener))
 }
 
-/// Names the service as soon as others can find it: to clients, and to whoever has started
-/// this program.
+/// Announces the service to clients and on stdout as soon as it is reachable.
 pub(super) async fn name(mut service: watch::Receiver<ServiceState>, relay: Relay, key: RelayKey) {
     let up = service.wait_for(|service| matches!(service, ServiceState::Up { .. })).await;
     let Ok(&ServiceState::Up { public }) = up.as_deref() else { return };
@@ -56,7 +56,7 @@ pub(super) async fn name(mut service: watch::Receiver<ServiceState>, relay: Rela
     }
 }
 
-/// Says in the log how it stands with Tor, until that ends.
+/// Logs changes of Tor's state until Tor exits.
 pub(super) async fn log(mut state: watch::Receiver<State>) {
     let mut said = String::new();
     loop {
@@ -76,7 +76,7 @@ fn of_state(state: &State) -> String {
         State::Starting { held_up: Some(held_up), .. } => {
             format!("Tor is not making progress: {}", of_held_up(held_up))
         }
-        // Where only the system's own Tor gets out, such as on Whonix.
+        // On systems where only the system's Tor has network access, such as Whonix.
         State::Working { which: Which::Running { .. } } => {
             "the system's Tor is running, but this relay cannot create an onion service with it: \
              add one to its torrc, and pass the address with --authority"

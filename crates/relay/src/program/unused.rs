@@ -10,7 +10,7 @@ use super::{Run, onion};
 
 const VARIABLE_PREFIX: &str = "TORTALK_RELAY_";
 
-/// One line for each option of `run` that has no effect.
+/// Returns one line for each option of `run` that has no effect.
 // req: TOR-65
 pub(super) fn warnings(options: &Run) -> Vec<String> {
     let mut lines = unknown_variables();

@@ -1,4 +1,4 @@
-//! What an operator chooses.
+//! The operator's configuration.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -8,22 +8,22 @@ use tortalk_model::limits::relay::{
     GROWTH_DAYS, SOURCE_MAILBOXES_MIN, SOURCE_SHARE, STRANGER_SHARE, YOUNG_QUOTA_BYTES_MIN,
 };
 
-/// Everything that may differ between two relays.
+/// All settings that can differ between relays.
 #[derive(Debug, Clone)]
 pub struct Config {
-    /// The addresses under which clients dial this relay.
+    /// The addresses that clients use to dial this relay.
     pub authorities: Vec<Authority>,
     /// The public key and port of the relay's onion service.
     pub onion: Option<([u8; 32], u16)>,
-    /// What is kept.
+    /// Storage quotas.
     pub quotas: Quotas,
-    /// What strangers may use up.
+    /// Resource limits for unauthenticated clients.
     pub bounds: Bounds,
 }
 
 impl Config {
-    /// The defaults of spec/relay.md for a relay with these addresses. The first
-    /// onion service among them is the one that clients are told of.
+    /// Returns the defaults of spec/relay.md for a relay with these addresses. The first onion
+    /// service among them is advertised to clients.
     pub fn new(authorities: Vec<Authority>) -> Self {
         let onion = authorities.iter().find_map(|authority| match authority.host() {
             RelayHost::Onion(public) => Some((*public, authority.port())),
@@ -33,29 +33,30 @@ impl Config {
     }
 }
 
-/// How much is kept (RLY-62, RLY-65, RLY-78 to RLY-81).
+/// Storage quotas (RLY-62, RLY-65, RLY-78 to RLY-81).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Quotas {
-    /// For one mailbox, in bytes; each envelope counts with 256 more.
+    /// Bytes per mailbox. Each envelope counts an extra 256.
     pub mailbox_bytes: u64,
-    /// For all mailboxes, in bytes counted likewise.
+    /// Bytes for all mailboxes, counted the same way.
     pub total_bytes: u64,
-    /// Mailboxes.
+    /// Maximum number of mailboxes.
     pub mailboxes: u64,
 }
 
 impl Quotas {
-    /// The part of a mailbox's quota for unstamped envelopes, in bytes.
+    /// Returns the part of a mailbox's quota for unstamped envelopes, in bytes.
     pub const fn stranger_bytes(&self) -> u64 {
         self.mailbox_bytes / STRANGER_SHARE
     }
 
-    /// The part of a mailbox's quota for stamped envelopes, in bytes.
+    /// Returns the part of a mailbox's quota for stamped envelopes, in bytes.
     pub const fn stamped_bytes(&self) -> u64 {
         self.mailbox_bytes - self.stranger_bytes()
     }
 
-    /// These, for a mailbox that was registered first so many days ago: its own quota grows.
+    /// Returns the quotas for a mailbox first registered `days` ago. A mailbox's quota grows with
+    /// its age.
     // req: RLY-78
     #[must_use]
     pub fn after_days(self, days: u64) -> Self {
@@ -65,13 +66,13 @@ impl Quotas {
         Self { mailbox_bytes: grown.max(least), ..self }
     }
 
-    /// What the mailboxes of one address hold together at most, in bytes (RLY-79). One person
-    /// can use a whole quota on the smallest relay.
+    /// Returns the maximum total bytes for the mailboxes of one address (RLY-79). Even on the
+    /// smallest relay, one user can fill a whole mailbox quota.
     pub fn source_bytes(&self) -> u64 {
         (self.total_bytes / SOURCE_SHARE).max(self.mailbox_bytes)
     }
 
-    /// How many mailboxes one address may have (RLY-81).
+    /// Returns the maximum number of mailboxes per address (RLY-81).
     pub fn source_mailboxes(&self) -> u64 {
         (self.mailboxes / SOURCE_SHARE).max(SOURCE_MAILBOXES_MIN)
     }
@@ -84,30 +85,30 @@ impl Default for Quotas {
     }
 }
 
-/// What strangers may use up (RLY-58, RLY-61, RLY-62, RLY-64, RLY-82).
+/// Resource limits for unauthenticated clients (RLY-58, RLY-61, RLY-62, RLY-64, RLY-82).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bounds {
-    /// Connections at a time.
+    /// Maximum concurrent connections.
     pub connections: usize,
-    /// Connections at a time from one address.
+    /// Maximum concurrent connections per address.
     pub connections_per_source: usize,
-    /// `Sync` streams at a time.
+    /// Maximum concurrent `Sync` streams.
     pub sync_streams: usize,
-    /// `Sync` streams at a time from one address.
+    /// Maximum concurrent `Sync` streams per address.
     pub sync_streams_per_source: usize,
-    /// `Pull` streams at a time.
+    /// Maximum concurrent `Pull` streams.
     pub pull_streams: usize,
-    /// Bytes of envelopes that wait for the disk.
+    /// Maximum bytes of envelopes queued for writing.
     pub waiting_bytes: usize,
-    /// Calls other than `Sync`, from one address.
+    /// Per-address rate limit for calls other than `Sync`.
     pub calls_per_source: Rate,
-    /// Calls other than `Sync`, from all.
+    /// Global rate limit for calls other than `Sync`.
     pub calls: Rate,
-    /// New mailboxes from one address.
+    /// Per-address rate limit for new mailboxes.
     pub mailboxes_per_source: Rate,
-    /// New mailboxes from all.
+    /// Global rate limit for new mailboxes.
     pub mailboxes: Rate,
-    /// Addresses behind which many people are; no limit for one address applies.
+    /// Addresses shared by many users, which are exempt from per-address limits.
     pub shared_sources: Vec<IpAddr>,
 }
 
@@ -131,13 +132,13 @@ impl Default for Bounds {
     }
 }
 
-/// So many at once, and so many more in a time.
+/// Token bucket parameters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rate {
-    /// At once, after a rest.
+    /// The bucket's capacity.
     pub burst: u32,
-    /// In the time `per`.
+    /// Tokens added per period `per`.
     pub refill: u32,
-    /// Never zero.
+    /// The refill period. Never zero.
     pub per: Duration,
 }

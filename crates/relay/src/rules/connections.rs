@@ -1,23 +1,23 @@
-//! How many connections there may be.
+//! Connection limits.
 
 use std::collections::BTreeMap;
 
 use super::origin::{Origin, Source, onion_part};
 
-/// Counts connections, all and of each source (RLY-58).
+/// Counts connections, in total and per source (RLY-58).
 #[derive(Debug)]
 pub struct Connections {
     max: usize,
     max_per_source: usize,
     open: usize,
-    /// Of the relay's onion service.
+    /// Number of connections over the relay's onion service.
     onion: usize,
     addresses: BTreeMap<Source, usize>,
     circuits: BTreeMap<Source, usize>,
 }
 
 impl Connections {
-    /// None is open.
+    /// Creates a counter with no open connections.
     pub const fn new(max: usize, max_per_source: usize) -> Self {
         Self {
             max,
@@ -29,7 +29,7 @@ impl Connections {
         }
     }
 
-    /// Whether one more may be open; counts it if so.
+    /// Counts a new connection if the limits allow it. Returns false otherwise.
     pub fn open(&mut self, origin: Origin) -> bool {
         // req: RLY-58
         if self.open >= self.max {
@@ -54,7 +54,7 @@ impl Connections {
         true
     }
 
-    /// One that was counted has ended.
+    /// Records the end of a counted connection.
     pub fn close(&mut self, origin: Origin) {
         self.open = self.open.saturating_sub(1);
         if matches!(origin, Origin::Circuit(_)) {
@@ -70,7 +70,7 @@ impl Connections {
         }
     }
 
-    /// The table in which a source counts. One behind which many people are is in none.
+    /// Returns the table and key under which an origin is counted. A shared source has none.
     const fn of(&mut self, origin: Origin) -> Option<(&mut BTreeMap<Source, usize>, Source)> {
         match origin {
             Origin::Shared => None,
@@ -80,7 +80,7 @@ impl Connections {
         }
     }
 
-    /// How many are open.
+    /// Returns the number of open connections.
     pub const fn count(&self) -> usize {
         self.open
     }

@@ -1,4 +1,4 @@
-//! What a relay says of itself.
+//! The relay's self-description.
 
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::Authority;
@@ -11,25 +11,26 @@ use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, RelayLimits};
 
 use super::config::Config;
 
-/// Versions of the protocol that this relay speaks.
+/// The protocol versions that this relay supports.
 pub const VERSIONS: &[u16] = &[1];
 
-/// Why a relay does not say who it is.
+/// The reason for refusing an info request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum InfoError {
-    /// The authority is not the layout (RLY-05).
+    /// The authority is malformed (RLY-05).
     #[error("malformed authority")]
     MalformedAuthority,
-    /// Another relay's address (RLY-06).
+    /// The authority belongs to another relay (RLY-06).
     #[error("the authority does not match this relay")]
     OtherAuthority,
 }
 
-/// Answers a question.
+/// Answers an info request.
 ///
 /// # Errors
-/// [`InfoError`] when the client has dialled another relay's address.
+///
+/// [`InfoError`] if the client dialled another relay's address.
 pub fn answer(
     question: &InfoQuestion,
     config: &Config,

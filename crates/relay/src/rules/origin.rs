@@ -1,22 +1,22 @@
-//! Where connections come from, as far as limits need it.
+//! Classifies connections by origin, for applying limits.
 
 use std::net::{IpAddr, Ipv6Addr};
 
 use tortalk_model::limits::relay::ONION_LEAVES;
 
-/// Who counts as one.
+/// The unit to which per-client limits apply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
     /// One address.
     Address(Source),
-    /// An address behind which many people are: limits for one do not apply.
+    /// An address shared by many users. Per-address limits do not apply.
     Shared,
     /// One circuit of the relay's own onion service.
     Circuit(Source),
 }
 
-/// An IPv4 address, an IPv6 network of 64 bits, since one household has a whole
-/// one, or a circuit. Which of them it is says the [`Origin`].
+/// An IPv4 address, an IPv6 /64 network (since one household has a whole one) or a circuit. The
+/// [`Origin`] tells which.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Source([u8; 8]);
 
@@ -33,13 +33,13 @@ impl From<IpAddr> for Source {
     }
 }
 
-/// A connection of the onion service's listener does not begin as Tor begins it.
+/// A connection to the onion listener did not start with Tor's PROXY header.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("invalid PROXY header: expected a Tor circuit id")]
 pub struct NoCircuit;
 
 impl Origin {
-    /// An address; `shared` are those behind which many people are.
+    /// Classifies an address. `shared` lists the addresses shared by many users.
     pub fn of_address(address: IpAddr, shared: &[IpAddr]) -> Self {
         if shared.contains(&address.to_canonical()) {
             return Self::Shared;
@@ -47,11 +47,11 @@ impl Origin {
         Self::Address(address.into())
     }
 
-    /// The circuit that Tor names before anything that a client says, in version 1
-    /// of the PROXY protocol: `PROXY TCP6 fc00:dead:beef:4dad::0:17 ::1 23 8443`
-    /// and the two bytes that end a line.
+    /// Parses the circuit from the PROXY protocol v1 header that Tor sends before any client data:
+    /// `PROXY TCP6 fc00:dead:beef:4dad::0:17 ::1 23 8443`, followed by CRLF.
     ///
     /// # Errors
+    ///
     /// [`NoCircuit`] for anything else.
     pub fn from_line(line: &[u8]) -> Result<Self, NoCircuit> {
         let text = line.strip_suffix(b"\r\n").and_then(|line| std::str::from_utf8(line).ok());
@@ -68,18 +68,18 @@ impl Origin {
         if !ports.into_iter().all(is_port) || words.next().is_some() {
             return Err(NoCircuit);
         }
-        // All circuits are in one network of 64 bits: what tells them apart is behind it.
+        // All circuits are in one /64 network, so the lower 64 bits identify them.
         // req: RLY-72
         Ok(Self::Circuit(Source(*from.octets().last_chunk().expect("8 bytes of 16"))))
     }
 }
 
-/// As the protocol writes one: neither a sign nor a zero in front.
+/// True for a port in canonical form, without a sign or leading zero.
 fn is_port(text: &str) -> bool {
     text.parse::<u16>().is_ok_and(|port| port.to_string() == text)
 }
 
-/// What clients of the relay's onion service may have together of a limit for all.
+/// Returns the part of a global limit that all clients of the onion service may use together.
 // req: RLY-73
 pub const fn onion_part(all: u64) -> u64 {
     all - all / ONION_LEAVES as u64
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     fn line(id: u32, port: u16) -> String {
-        // As Tor writes it, connection_edge.c.
+        // As Tor formats it, in connection_edge.c.
         let (high, low) = (id >> 16, id & 0xffff);
         format!("PROXY TCP6 fc00:dead:beef:4dad::{high:x}:{low:x} ::1 {low} {port}\r\n")
     }

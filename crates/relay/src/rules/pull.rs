@@ -1,4 +1,4 @@
-//! An owner's stream: proof, window, acknowledgements.
+//! An owner's `Pull` stream: proof, window and acknowledgements.
 
 use std::collections::VecDeque;
 
@@ -11,14 +11,14 @@ use tortalk_rpc::{PullAck, PullProof};
 
 use super::quota::DepositKey;
 
-/// Why a proof is worth nothing.
+/// The reason for rejecting a proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ProofError {
-    /// The authority is not the layout (RLY-05).
+    /// The authority is malformed (RLY-05).
     #[error("malformed authority")]
     MalformedAuthority,
-    /// Another relay's address (RLY-30).
+    /// The authority belongs to another relay (RLY-30).
     #[error("the authority does not match this relay")]
     OtherAuthority,
     /// The key or the signature is not valid (RLY-31).
@@ -26,31 +26,32 @@ pub enum ProofError {
     Invalid,
 }
 
-/// Why an acknowledgement ends the stream.
+/// An invalid acknowledgement, which ends the stream.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum AckError {
-    /// Another life of the database (RLY-41).
+    /// It refers to another database epoch (RLY-41).
     #[error("the acknowledgement is for another epoch")]
     OtherEpoch,
-    /// More than was sent (RLY-41).
+    /// It covers more than was sent (RLY-41).
     #[error("the acknowledgement is for an envelope that was not sent")]
     NotSent,
 }
 
-/// A mailbox whose owner has proved itself.
+/// A mailbox whose owner has authenticated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Proved {
     /// The mailbox.
     pub mailbox: MailboxKey,
-    /// What to register as the key of stamps.
+    /// The key to register for verifying stamps.
     pub deposit_key: Option<DepositKey>,
 }
 
-/// Checks a proof against the challenge of its stream.
+/// Verifies a proof against its stream's challenge.
 ///
 /// # Errors
-/// The first of [`ProofError`]'s variants that applies.
+///
+/// The first variant of [`ProofError`] that applies.
 pub fn check_proof(
     proof: &PullProof,
     challenge: &[u8; NONCE_BYTES],
@@ -72,7 +73,7 @@ pub fn check_proof(
         consumer: proof.consumer,
         deposit_key: proof.deposit_key.as_ref(),
     };
-    // This refuses a mailbox key that is none, too.
+    // This also rejects an invalid mailbox key.
     let verified = pull::verify(&claim, &Signature::from_bytes(proof.signature));
     // req: RLY-31
     if verified.is_err() {
@@ -84,7 +85,7 @@ pub fn check_proof(
     })
 }
 
-/// What was sent on a stream and not acknowledged.
+/// The envelopes sent on a stream and not yet acknowledged.
 #[derive(Debug)]
 pub struct SendWindow {
     epoch: Epoch,
@@ -94,23 +95,23 @@ pub struct SendWindow {
 }
 
 impl SendWindow {
-    /// Nothing sent yet.
+    /// Creates an empty window.
     pub const fn new(epoch: Epoch) -> Self {
         Self { epoch, unacked: VecDeque::new(), bytes: 0, last_sent: 0 }
     }
 
-    /// How many more envelopes may be sent, and how many bytes they may have.
+    /// Returns the number of envelopes and bytes that may still be sent.
     pub fn room(&self) -> (usize, usize) {
         // req: RLY-38
         (WINDOW_MAX - self.unacked.len(), WINDOW_BYTES_MAX - self.bytes)
     }
 
-    /// The largest sequence sent; the next is above it (RLY-37).
+    /// Returns the highest sequence number sent. The next one is greater (RLY-37).
     pub const fn last_sent(&self) -> u64 {
         self.last_sent
     }
 
-    /// An envelope of this sequence and length is on its way.
+    /// Records that an envelope with this sequence number and length was sent.
     pub fn sent(&mut self, seq: u64, len: usize) {
         debug_assert!(seq > self.last_sent, "sequence numbers on a stream must increase");
         self.unacked.push_back((seq, len));
@@ -118,10 +119,11 @@ impl SendWindow {
         self.last_sent = seq;
     }
 
-    /// Takes an acknowledgement. `None` when it says nothing new.
+    /// Processes an acknowledgement. Returns `None` if it acknowledges nothing new.
     ///
     /// # Errors
-    /// [`AckError`] when it is of another epoch or of what was not sent.
+    ///
+    /// [`AckError`] if it is for another epoch or covers more than was sent.
     pub fn ack(&mut self, ack: &PullAck) -> Result<Option<u64>, AckError> {
         // req: RLY-41
         if ack.epoch != self.epoch {

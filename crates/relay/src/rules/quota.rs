@@ -1,4 +1,4 @@
-//! Whether an envelope fits into its mailbox, and which sequence it gets.
+//! Mailbox quotas and sequence numbers.
 
 use std::fmt;
 
@@ -13,17 +13,17 @@ use zeroize::{Zeroize, ZeroizeOnDrop};
 
 use super::config::Quotas;
 
-/// Who sent an envelope, as far as a relay can know.
+/// The class of an envelope's sender, as far as a relay can tell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Class {
-    /// Somebody with the deposit key: a contact of the owner.
+    /// A holder of the deposit key: a contact of the owner.
     Stamped,
-    /// Anybody.
+    /// Anyone else.
     Stranger,
 }
 
 impl Class {
-    /// What is said where there is no room for an envelope of it.
+    /// Returns the refusal for an envelope of this class that does not fit.
     pub const fn without_room(self) -> DepositRefusal {
         match self {
             Self::Stamped => DepositRefusal::Full,
@@ -32,7 +32,7 @@ impl Class {
     }
 }
 
-/// The key of stamps. `Debug` shows nothing.
+/// The key for stamps. Its `Debug` output is redacted.
 #[derive(Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
 pub struct DepositKey([u8; 32]);
 
@@ -42,7 +42,7 @@ impl DepositKey {
         Self(bytes)
     }
 
-    /// The bytes.
+    /// Returns the bytes.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -54,53 +54,53 @@ impl fmt::Debug for DepositKey {
     }
 }
 
-/// Envelopes of one class that a mailbox holds.
+/// The envelopes of one class in a mailbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Held {
-    /// How many.
+    /// Their number.
     pub count: u64,
-    /// What they cost, in bytes.
+    /// Their cost in bytes.
     pub bytes: u64,
 }
 
 impl Held {
-    /// With one more.
+    /// Adds one envelope.
     pub const fn add(&mut self, bytes: u64) {
         self.count += 1;
         self.bytes += bytes;
     }
 
-    /// Without those.
+    /// Subtracts other envelopes.
     pub const fn remove(&mut self, other: Self) {
         self.count = self.count.saturating_sub(other.count);
         self.bytes = self.bytes.saturating_sub(other.bytes);
     }
 }
 
-/// What is known about a mailbox.
+/// A mailbox's state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mailbox {
-    /// When the registration ends.
+    /// The expiry time of the registration.
     pub registered_until: UnixMillis,
-    /// The day on which it was registered first, counted from 1970. Those from before this
-    /// was written down have none, and are as old as any.
+    /// The day of first registration, counted from 1970. Mailboxes that predate this field have
+    /// none and count as fully aged.
     pub first_day: u64,
-    /// What stamps are made with, if the owner said so.
+    /// The key for stamps, if the owner registered one.
     pub deposit_key: Option<DepositKey>,
-    /// The sequence of the next envelope; at least 1.
+    /// The next envelope's sequence number; at least 1.
     pub next_seq: u64,
-    /// The owner holds all up to this sequence.
+    /// The owner has acknowledged everything up to this sequence number.
     pub cursor: u64,
     /// Stamped envelopes above the cursor.
     pub stamped: Held,
     /// Unstamped envelopes above the cursor.
     pub strangers: Held,
-    /// Envelopes above the cursor that were purged and are remembered.
+    /// Number of tombstones for purged envelopes above the cursor.
     pub purged: u64,
 }
 
 impl Mailbox {
-    /// A mailbox that nobody has written to. `first_seq` is at least 1.
+    /// Creates an empty mailbox. `first_seq` is at least 1.
     pub const fn new(first_seq: u64) -> Self {
         Self {
             registered_until: UnixMillis(0),
@@ -114,10 +114,10 @@ impl Mailbox {
         }
     }
 
-    /// The owner has proved itself at `now`.
+    /// Records that the owner authenticated at `now`.
     pub fn register(&mut self, now: UnixMillis, deposit_key: Option<DepositKey>) {
         let (is_new, today) = (self.registered_until == UnixMillis(0), day_of(now));
-        // A clock that was ahead for a while keeps nobody young until then.
+        // A clock that was temporarily ahead must not keep a mailbox young until that date.
         if is_new || self.first_day > today {
             self.first_day = today;
         }
@@ -127,27 +127,27 @@ impl Mailbox {
         }
     }
 
-    /// Whether the owner has proved itself within 60 days.
+    /// True if the owner has authenticated within the last 60 days.
     pub const fn is_registered(&self, now: UnixMillis) -> bool {
         now.0 < self.registered_until.0
     }
 
-    /// How many days ago it was registered first.
+    /// Returns the days since the first registration.
     pub const fn days(&self, now: UnixMillis) -> u64 {
         day_of(now).saturating_sub(self.first_day)
     }
 
-    /// What is held for the owner, in bytes.
+    /// Returns the bytes stored for the owner.
     pub const fn bytes(&self) -> u64 {
         self.stamped.bytes + self.strangers.bytes
     }
 
-    /// Whether nothing is held for the owner.
+    /// True if nothing is stored for the owner.
     pub const fn is_empty(&self) -> bool {
         self.stamped.count == 0 && self.strangers.count == 0
     }
 
-    /// The counter of a class.
+    /// Returns the counter for a class.
     pub const fn held_mut(&mut self, class: Class) -> &mut Held {
         match class {
             Class::Stamped => &mut self.stamped,
@@ -155,7 +155,7 @@ impl Mailbox {
         }
     }
 
-    /// Who sent an envelope with this stamp.
+    /// Classifies an envelope by its stamp.
     pub fn class_of(&self, envelope: &Envelope, stamp: &[u8]) -> Class {
         let stamped = self
             .deposit_key
@@ -168,10 +168,11 @@ impl Mailbox {
         Class::Stranger
     }
 
-    /// Takes an envelope of this cost, and says which sequence it has.
+    /// Admits an envelope of this cost and returns its sequence number.
     ///
     /// # Errors
-    /// The refusal when its class has no room.
+    ///
+    /// The refusal, if its class has no room.
     pub fn take(
         &mut self,
         class: Class,
@@ -202,20 +203,21 @@ impl Mailbox {
     }
 }
 
-/// The day of a time, counted from 1970.
+/// Returns the day number of a time, counted from 1970.
 const fn day_of(time: UnixMillis) -> u64 {
     time.0 / (24 * 3_600 * 1_000)
 }
 
-/// What a quota counts for an envelope.
+/// Returns an envelope's cost against a quota.
 pub fn cost_of(envelope: &Envelope) -> u64 {
     envelope.as_bytes().len() as u64 + ENVELOPE_COST_BYTES
 }
 
-/// Checks that an envelope's expiry is neither past nor too far ahead.
+/// Checks that an envelope's expiry is neither in the past nor too far ahead.
 ///
 /// # Errors
-/// [`DepositRefusal::Expiry`] when it is.
+///
+/// [`DepositRefusal::Expiry`] otherwise.
 pub fn check_expiry(envelope: &Envelope, now: UnixMillis) -> Result<(), DepositRefusal> {
     let expires_at = envelope.header().expires_at;
     let past = expires_at.saturating_add(EXPIRY_TOLERANCE) < now;
@@ -227,7 +229,7 @@ pub fn check_expiry(envelope: &Envelope, now: UnixMillis) -> Result<(), DepositR
     Ok(())
 }
 
-/// When another try makes sense, in seconds. Equal for equal reasons (RLY-19).
+/// Returns the retry hint in seconds. It depends only on the reason (RLY-19).
 pub const fn retry_after_s(reason: DepositRefusal) -> u32 {
     match reason {
         DepositRefusal::Malformed | DepositRefusal::Expiry => 0,

@@ -1,4 +1,4 @@
-//! How often somebody may ask.
+//! Token bucket rate limiting.
 
 use std::collections::BTreeMap;
 
@@ -9,23 +9,23 @@ use super::config::Rate;
 pub use super::origin::Source;
 use super::origin::{Origin, onion_part};
 
-/// Addresses that are told apart at a time.
+/// Maximum number of sources tracked individually.
 const SOURCES_MAX: usize = 4_096;
-/// Thousandths of a token, so that slow rates refill evenly.
+/// Tokens are counted in thousandths, so that slow rates refill evenly.
 const UNIT: u64 = 1_000;
 
-/// Counts what all and what each source use up.
+/// A rate limiter with a global bucket and one per source.
 #[derive(Debug)]
 pub struct Meter {
     all: Bucket,
-    /// What clients of the relay's onion service use up together.
+    /// The bucket shared by all clients of the relay's onion service.
     onion: Bucket,
     addresses: Table,
     circuits: Table,
 }
 
 impl Meter {
-    /// Nobody has used anything up.
+    /// Creates a limiter with full buckets.
     pub const fn new(each: Rate, all: Rate, now: MonoMillis) -> Self {
         let onion = Rate {
             burst: onion_part(all.burst as u64) as u32,
@@ -40,7 +40,7 @@ impl Meter {
         }
     }
 
-    /// Whether one more `count` may be used up now by who comes from there.
+    /// Takes `count` tokens for this origin. Returns false if a limit is exceeded.
     pub fn take(&mut self, origin: Origin, count: u32, now: MonoMillis) -> bool {
         let need = u64::from(count) * UNIT;
         let is_onion = matches!(origin, Origin::Circuit(_));
@@ -70,7 +70,7 @@ impl Meter {
         true
     }
 
-    /// Gives back what was taken and not used.
+    /// Returns unused tokens.
     pub fn give_back(&mut self, origin: Origin, count: u32) {
         let tokens = u64::from(count) * UNIT;
         self.all.tokens += tokens;
@@ -88,7 +88,7 @@ impl Meter {
     }
 }
 
-/// What single sources use up.
+/// The per-source buckets.
 #[derive(Debug)]
 struct Table {
     each: Rate,
@@ -101,7 +101,7 @@ impl Table {
         Self { each, sources: BTreeMap::new(), others: Bucket::full(each, now) }
     }
 
-    /// The source's own bucket; all that find no place share one.
+    /// Returns the source's bucket. Sources that do not fit in the table share one.
     fn bucket(&mut self, source: Source, now: MonoMillis) -> &mut Bucket {
         if !self.sources.contains_key(&source) && self.sources.len() >= SOURCES_MAX {
             self.sources.retain(|_, bucket| bucket.refilled(now) < bucket.most());
@@ -126,12 +126,12 @@ impl Bucket {
         Self { rate, tokens: rate.burst as u64 * UNIT, at: now }
     }
 
-    /// What it holds after a rest.
+    /// Returns the capacity.
     fn most(&self) -> u64 {
         u64::from(self.rate.burst) * UNIT
     }
 
-    /// What it holds now.
+    /// Refills the bucket and returns its tokens.
     fn refilled(&mut self, now: MonoMillis) -> u64 {
         let per = u64::try_from(self.rate.per.as_millis()).unwrap_or(u64::MAX).max(1);
         let elapsed = now.0.saturating_sub(self.at.0);

@@ -1,4 +1,4 @@
-//! A stream of envelopes: what is taken from it and how it is answered.
+//! The `Sync` stream: accepting envelopes and responding to them.
 
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
@@ -8,32 +8,32 @@ use tortalk_rpc::{Deposit, DepositRefusal, Receipt, Refusal, SyncAnswer};
 
 use super::quota::{check_expiry, retry_after_s};
 
-/// An envelope that was checked as far as that goes without the store.
+/// An envelope that has passed all checks that do not need the store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Incoming {
     /// The envelope.
     pub envelope: Envelope,
-    /// Its stamp, or nothing.
+    /// Its stamp; empty if there is none.
     pub stamp: Vec<u8>,
 }
 
-/// What became of one envelope in the store.
+/// The outcome of storing one envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    /// It is durable now.
+    /// It is now durable.
     Stored,
-    /// It was durable before.
+    /// It was already durable.
     Duplicate,
-    /// It was not taken.
+    /// It was refused.
     Refused(DepositRefusal),
 }
 
-/// The ninth thing on a stream that is no envelope (RLY-11).
+/// A stream sent its ninth malformed envelope (RLY-11).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("too many malformed envelopes")]
 pub struct TooManyMalformed;
 
-/// What a stream still owes answers for.
+/// A stream's unanswered envelopes.
 #[derive(Debug, Default)]
 pub struct Window {
     count: usize,
@@ -42,28 +42,28 @@ pub struct Window {
 }
 
 impl Window {
-    /// Whether another envelope may be taken from the stream (RLY-25).
+    /// True if another envelope may be read from the stream (RLY-25).
     pub const fn has_room(&self) -> bool {
-        // The largest envelope is far below the bound, so one more may pass it
-        // by less than that.
+        // The largest envelope is far below the limit, so one more overshoots it by less than that.
         self.count < WINDOW_MAX && self.bytes < WINDOW_BYTES_MAX
     }
 
-    /// Whether everything taken was answered.
+    /// True if every envelope has been answered.
     pub const fn is_empty(&self) -> bool {
         self.count == 0
     }
 
-    /// Looks at what came. What is refused at once needs no [`Window::answered`].
+    /// Validates a deposit. One that is refused immediately needs no [`Window::answered`].
     ///
     /// # Errors
+    ///
     /// [`TooManyMalformed`], after which the stream ends.
     pub fn take(
         &mut self,
         deposit: Deposit,
         now: UnixMillis,
     ) -> Result<Result<Incoming, Refusal>, TooManyMalformed> {
-        // Copying is cheaper than hashing what is good a second time.
+        // Copying is cheaper than hashing a valid envelope twice.
         let Ok(envelope) = Envelope::parse(deposit.envelope.to_vec()) else {
             self.malformed += 1;
             // req: RLY-11
@@ -82,20 +82,20 @@ impl Window {
         Ok(Ok(Incoming { envelope, stamp: deposit.stamp.into_vec() }))
     }
 
-    /// So many envelopes with so many bytes were answered.
+    /// Records that `count` envelopes totalling `bytes` were answered.
     pub const fn answered(&mut self, count: usize, bytes: usize) {
         self.count = self.count.saturating_sub(count);
         self.bytes = self.bytes.saturating_sub(bytes);
     }
 }
 
-/// A refusal with its hint.
+/// Builds a refusal with its retry hint.
 pub fn refusal(id: EnvelopeId, reason: DepositRefusal) -> Refusal {
     Refusal { id, reason, retry_after_s: retry_after_s(reason) }
 }
 
-/// The answer to what one commit did for one stream: one receipt for all that
-/// is durable (RLY-23). `now` is the relay's clock at the commit. At most 256.
+/// Builds one stream's response to one commit, with a single receipt for everything durable
+/// (RLY-23). `now` is the relay's clock at the commit. Takes at most 256 outcomes.
 pub fn answer(
     secret: &RelaySecret,
     now: UnixMillis,
@@ -125,7 +125,8 @@ fn receipt_of(
     stored: Vec<EnvelopeId>,
     duplicates: Vec<EnvelopeId>,
 ) -> Receipt {
-    // No envelope with a later expiry is taken, so this promises each its own.
+    // No envelope with a later expiry is accepted, so this promises storage until each one's own
+    // expiry.
     let store_until = time.saturating_add(EXPIRY_AHEAD_MAX);
     let mut receipt = Receipt { time, store_until, stored, duplicates, signature: [0; 64] };
     let ids = receipt.ids();

@@ -1,4 +1,4 @@
-//! Connections as they come, counted and watched.
+//! Accepts connections, counts them and enforces their timeouts.
 
 use std::io;
 use std::pin::Pin;
@@ -26,13 +26,13 @@ use crate::server::tls::Tls;
 use crate::service::Relay;
 use crate::service::peer::{Calls, Peer};
 
-/// Wait before the next try when the system has no more file descriptors.
+/// Delay before accepting again when the system is out of file descriptors.
 const RETRY: Duration = Duration::from_millis(100);
 
-/// Connections of the onion service's listener that have not named their circuit.
+/// Maximum number of onion connections that have not yet sent their PROXY header.
 const UNNAMED_MAX: usize = 64;
 
-/// Accepts connections for as long as somebody takes them.
+/// Accepts connections until the returned stream is dropped.
 pub(super) fn listen(
     listener: TcpListener,
     gate: Gate,
@@ -48,8 +48,8 @@ pub(super) fn listen(
                 sleep(RETRY).await;
                 continue;
             };
-            // Without it small answers wait for the other side's delayed ones. A
-            // socket that refuses is about to fail anyway.
+            // Without `TCP_NODELAY`, small responses wait for the peer's delayed ACKs. A socket
+            // that rejects it is about to fail anyway.
             drop(stream.set_nodelay(true));
             let origin = Origin::of_address(address.ip(), &gate.shared_sources);
             let Some(connection) = gate.admit(stream, origin) else { continue };
@@ -61,7 +61,7 @@ pub(super) fn listen(
     ReceiverStream::new(receiver)
 }
 
-/// Makes TLS of connections, of each beside the others.
+/// Runs the TLS handshakes of the connections concurrently.
 pub(super) fn encrypt(
     connections: impl Stream<Item = io::Result<Connection<TcpStream>>> + Send + Unpin + 'static,
     tls: Tls,
@@ -78,7 +78,7 @@ pub(super) fn encrypt(
             let (tls, sender) = (tls.clone(), sender.clone());
             tokio::spawn(async move {
                 if let Some(stream) = tls.accept(connection).await {
-                    // Nobody takes it any more when the relay stops.
+                    // The receiver is gone once the relay stops.
                     let _stopped = sender.send(Ok(stream)).await;
                 }
             });
@@ -87,7 +87,7 @@ pub(super) fn encrypt(
     ReceiverStream::new(receiver)
 }
 
-/// Accepts what Tor hands over, for as long as somebody takes it.
+/// Accepts connections from Tor until the returned stream is dropped.
 pub(super) fn listen_onion(
     listener: OnionListener,
     gate: Gate,
@@ -117,7 +117,7 @@ pub(super) fn listen_onion(
                     return;
                 };
                 if let Some(connection) = gate.admit(stream, origin) {
-                    // Nobody takes it any more when the relay stops.
+                    // The receiver is gone once the relay stops.
                     let _stopped = sender.send(Ok(connection)).await;
                 }
             });
@@ -126,7 +126,7 @@ pub(super) fn listen_onion(
     ReceiverStream::new(receiver)
 }
 
-/// Who may come in, by whichever listener.
+/// Admission control, shared by all listeners.
 #[derive(Clone)]
 pub(super) struct Gate {
     counted: Arc<Mutex<Connections>>,
@@ -147,7 +147,7 @@ impl Gate {
         }
     }
 
-    /// A connection that was let in; the others are closed.
+    /// Admits a connection, or closes it if a limit is reached.
     fn admit<S>(&self, stream: S, origin: Origin) -> Option<Connection<S>> {
         // req: RLY-58
         if !lock(&self.counted).open(origin) {
@@ -173,7 +173,7 @@ impl Gate {
     }
 }
 
-/// A place among the connections, until it is dropped.
+/// A connection slot, released on drop.
 struct Place {
     counted: Arc<Mutex<Connections>>,
     origin: Origin,
@@ -187,8 +187,8 @@ impl Drop for Place {
     }
 }
 
-/// A connection that ends when its peer is silent at the beginning, or has
-/// no call open for long.
+/// A connection that times out if its peer is silent at the start, or has no open call for too
+/// long.
 pub(super) struct Connection<S> {
     stream: S,
     watch: Pin<Box<Sleep>>,
@@ -200,7 +200,7 @@ pub(super) struct Connection<S> {
 }
 
 impl<S> Connection<S> {
-    /// Whether the peer has had its time.
+    /// Fails if a timeout has expired.
     fn check(&mut self, context: &mut Context<'_>) -> io::Result<()> {
         while self.watch.as_mut().poll(context).is_ready() {
             let silent = self.received < FIRST_BYTES;

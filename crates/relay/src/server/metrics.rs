@@ -1,4 +1,4 @@
-//! The counters over HTTP, for the operator alone.
+//! Serves the metrics over HTTP, for the operator only.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,18 +9,18 @@ use tokio::time::timeout;
 
 use crate::metrics::Metrics;
 
-/// A reader of counters is served within this time.
+/// Timeout for serving one metrics request.
 const PATIENCE: Duration = Duration::from_secs(5);
 
-/// Answers every request with the counters, one connection after the other.
-/// Never returns. The port is the operator's: not to be opened to strangers.
+/// Answers every request with the metrics, one connection at a time. Never returns. The port is for
+/// the operator and must not be exposed publicly.
 pub async fn serve_metrics(listener: TcpListener, metrics: Arc<Metrics>) {
     loop {
         let Ok((stream, _)) = listener.accept().await else {
             tokio::time::sleep(PATIENCE).await;
             continue;
         };
-        // Who does not take the answer asks again.
+        // A client that misses the response will ask again.
         drop(timeout(PATIENCE, answer(stream, &metrics)).await);
     }
 }

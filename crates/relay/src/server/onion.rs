@@ -1,4 +1,4 @@
-//! Where the relay's own Tor hands over what comes to its onion service.
+//! The listener to which the relay's Tor forwards onion service connections.
 
 use std::io;
 use std::path::Path;
@@ -11,15 +11,15 @@ use tortalk_tor::socks::Stream;
 
 use crate::rules::origin::Origin;
 
-/// The socket in the folder that is handed over.
+/// Name of the socket in the given directory.
 #[cfg(unix)]
 const SOCKET: &str = "clients";
 
-/// A listener that is for Tor alone.
+/// A listener intended only for Tor.
 ///
-/// Who reaches it can name any circuit, so it is a socket in a folder that only this
-/// program's user can open. Where there are no such sockets it is a port of this machine,
-/// and others on the machine could take as much as all of Tor's clients may together.
+/// Anyone who can connect can claim any circuit, so it is a Unix socket in a directory that only
+/// this process's user can open. Without Unix sockets it is a loopback port, and other local users
+/// could then consume the whole share of Tor's clients.
 #[derive(Debug)]
 pub struct OnionListener {
     #[cfg(unix)]
@@ -29,10 +29,11 @@ pub struct OnionListener {
 }
 
 impl OnionListener {
-    /// Opens it, with its socket in `folder` if it has one. Returns it and what Tor is told.
+    /// Binds the socket in `folder`. Returns the listener and the address to give to Tor.
     ///
     /// # Errors
-    /// What the system says when it cannot.
+    ///
+    /// The OS error if binding fails.
     #[cfg(unix)]
     #[expect(clippy::unused_async, reason = "elsewhere it waits")]
     pub async fn bind(folder: &Path) -> io::Result<(Self, PortAddress)> {
@@ -41,7 +42,7 @@ impl OnionListener {
         // req: RLY-75
         std::fs::set_permissions(folder, PermissionsExt::from_mode(0o700))?;
         let path = std::path::absolute(folder.join(SOCKET))?;
-        // What an earlier run has left; one process at a time uses a relay's folder.
+        // Remove a stale socket. Only one process at a time uses a relay's directory.
         match std::fs::remove_file(&path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}
@@ -50,10 +51,11 @@ impl OnionListener {
         Ok((Self { listener }, PortAddress::Unix(path)))
     }
 
-    /// Opens it. Returns it and what Tor is told.
+    /// Binds a loopback port. Returns the listener and the address to give to Tor.
     ///
     /// # Errors
-    /// What the system says when it cannot.
+    ///
+    /// The OS error if binding fails.
     #[cfg(not(unix))]
     pub async fn bind(_folder: &Path) -> io::Result<(Self, PortAddress)> {
         let listener = tokio::net::TcpListener::bind(("127.0.0.1", 0)).await?;
@@ -70,14 +72,14 @@ impl OnionListener {
     }
 }
 
-/// What is left of a connection behind the line that names its circuit.
+/// A connection whose PROXY header has been consumed.
 pub(super) type Named = BufReader<Stream>;
 
-/// Reads that line. `None` when it does not come in time, or is another.
+/// Reads the PROXY header. Returns `None` on timeout or if it is invalid.
 pub(super) async fn read_circuit(stream: Stream) -> Option<(Named, Origin)> {
     let mut stream = BufReader::with_capacity(CIRCUIT_LINE_BYTES_MAX, stream);
     let mut line = Vec::with_capacity(CIRCUIT_LINE_BYTES_MAX);
-    // A longer line has no end here.
+    // A longer line is cut off without its terminator, and so fails to parse.
     // req: RLY-74
     let mut start = (&mut stream).take(CIRCUIT_LINE_BYTES_MAX as u64);
     let read = timeout(FIRST_BYTES_TIMEOUT, start.read_until(b'\n', &mut line)).await;

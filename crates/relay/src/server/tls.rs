@@ -1,4 +1,4 @@
-//! TLS towards clients, with a certificate that can be replaced while it is used.
+//! Server-side TLS with a certificate that can be replaced at run time.
 
 use std::fmt;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -15,9 +15,9 @@ use tokio_rustls::rustls::server::{ClientHello, ResolvesServerCert};
 use tokio_rustls::rustls::sign::CertifiedKey;
 use tokio_rustls::server::TlsStream;
 
-/// A handshake is over by then.
+/// Timeout for the handshake.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
-/// The one protocol that is spoken inside, as TLS names it.
+/// The ALPN id of the only supported protocol.
 const HTTP2: &[u8] = b"h2";
 
 /// A certificate chain and its key, both as PEM text.
@@ -29,36 +29,37 @@ pub struct TlsFiles {
     pub key: String,
 }
 
-/// Why a certificate is of no use.
+/// The reason that a certificate is unusable.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum TlsError {
-    /// There is none.
+    /// The file contains no certificate.
     #[error("the certificate file contains no PEM certificate")]
     NoCertificate,
-    /// There is no key.
+    /// The file contains no key.
     #[error("the key file contains no PEM private key")]
     NoKey,
-    /// The two are of no use together.
+    /// The certificate and key do not work together.
     #[error("the certificate and key cannot be used together: {0}")]
     Unusable(String),
 }
 
-/// Makes TLS of connections. Copies show the same certificate.
+/// A TLS acceptor. Clones share the certificate.
 #[derive(Clone)]
 pub struct Tls {
     config: Arc<ServerConfig>,
     shown: Arc<Shown>,
 }
 
-/// What is shown to whoever connects now.
+/// The certificate presented to new connections.
 struct Shown(RwLock<Arc<CertifiedKey>>);
 
 impl Tls {
-    /// Shows this certificate.
+    /// Creates an acceptor with this certificate.
     ///
     /// # Errors
-    /// [`TlsError`] when it is of no use.
+    ///
+    /// [`TlsError`] if it is unusable.
     pub fn new(files: &TlsFiles) -> Result<Self, TlsError> {
         let shown = Arc::new(Shown(RwLock::new(parse(files)?)));
         let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
@@ -70,17 +71,18 @@ impl Tls {
         Ok(Self { config: Arc::new(config), shown })
     }
 
-    /// Shows another one to whoever connects from now on. Open connections go on.
+    /// Replaces the certificate for new connections. Open ones are unaffected.
     ///
     /// # Errors
-    /// [`TlsError`] when it is of no use; the one before is shown then.
+    ///
+    /// [`TlsError`] if it is unusable. The previous certificate then stays.
     pub fn replace(&self, files: &TlsFiles) -> Result<(), TlsError> {
         let new = parse(files)?;
         *self.shown.0.write().unwrap_or_else(PoisonError::into_inner) = new;
         Ok(())
     }
 
-    /// The handshake; `None` when it fails, or takes too long.
+    /// Runs the handshake. Returns `None` on failure or timeout.
     pub(super) async fn accept<S>(&self, stream: S) -> Option<TlsStream<S>>
     where
         S: AsyncRead + AsyncWrite + Unpin,
@@ -108,7 +110,7 @@ fn parse(files: &TlsFiles) -> Result<Arc<CertifiedKey>, TlsError> {
     if chain.is_empty() {
         return Err(TlsError::NoCertificate);
     }
-    // What is wrong with the text is not said: it could be part of the key.
+    // The parse error is omitted, because it could quote part of the key.
     let key = PrivateKeyDer::from_pem_slice(files.key.as_bytes()).map_err(|_| TlsError::NoKey)?;
     CertifiedKey::from_der(chain, key, &ring::default_provider())
         .map(Arc::new)

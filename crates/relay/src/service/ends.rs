@@ -1,28 +1,28 @@
-//! What ends all streams at once: the relay stops, or its clock was set.
+//! Signals that end all streams at once: shutdown, or a jump of the wall clock.
 
 use std::sync::atomic::{AtomicI64, Ordering};
 
 use tokio::sync::watch;
 use tortalk_model::Now;
 
-/// A wall clock that moved by more against the steady one was set.
+/// A larger shift of the wall clock against the monotonic clock counts as a jump.
 const CLOCK_SET_MS: u64 = 3_600_000;
 
-/// Tells all streams when they are to end.
+/// Tells all streams when to end.
 pub(crate) struct Ends {
     state: watch::Sender<State>,
-    /// The wall clock minus the steady one, in milliseconds.
+    /// The wall clock minus the monotonic clock, in milliseconds.
     offset_ms: AtomicI64,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
 struct State {
     is_stopping: bool,
-    /// How often the clock was set.
+    /// Number of clock jumps so far.
     times_set: u64,
 }
 
-/// One stream's view.
+/// One stream's receiver for the signal.
 pub(crate) struct End {
     state: watch::Receiver<State>,
     times_set: u64,
@@ -33,14 +33,14 @@ impl Ends {
         Self { state: watch::Sender::default(), offset_ms: AtomicI64::new(offset_ms(now)) }
     }
 
-    /// The relay stops: streams end, later ones too.
+    /// Ends all streams for shutdown, including future ones.
     pub(crate) fn stop(&self) {
         self.state.send_modify(|state| state.is_stopping = true);
     }
 
-    /// Ends the streams that there are when the clock was set. What was registered, stored or
-    /// forgotten by the wrong time holds no more: their clients come back, are told the relay's
-    /// time, and do again what is needed.
+    /// Ends the current streams if the clock has jumped. Anything registered, stored or deleted
+    /// under the wrong time may be invalid, so clients reconnect, learn the relay's time and redo
+    /// what is needed.
     // req: RLY-71
     pub(crate) fn notice_clock(&self, now: Now) {
         let (before, offset_ms) = (self.offset_ms.load(Ordering::Relaxed), offset_ms(now));
@@ -50,7 +50,7 @@ impl Ends {
         }
     }
 
-    /// For a stream that begins.
+    /// Subscribes a new stream.
     pub(crate) fn subscribe(&self) -> End {
         let state = self.state.subscribe();
         let times_set = state.borrow().times_set;
@@ -59,11 +59,11 @@ impl Ends {
 }
 
 impl End {
-    /// Ready when the stream is to end.
+    /// Completes when the stream should end.
     pub(crate) async fn come(&mut self) {
         let times_set = self.times_set;
         let is_over = |state: &State| state.is_stopping || state.times_set != times_set;
-        // The other end lives as long as the relay, which the stream holds.
+        // The sender lives as long as the relay, which the stream keeps alive.
         drop(self.state.wait_for(is_over).await);
     }
 }

@@ -1,7 +1,7 @@
-//! Messages of one stream on their way to the client.
+//! The outgoing message queue of one stream.
 //!
-//! Few are held: a client that takes nothing makes its task wait, and after a
-//! while the task takes back what waits, so that it costs nothing any more.
+//! The queue is short, so a client that reads nothing applies backpressure to its task. After a
+//! timeout the task drops the queued messages, so that they no longer use any resources.
 
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,22 +12,21 @@ use tokio_stream::Stream;
 use tonic::Status;
 use tortalk_model::limits::relay::STALL_TIMEOUT;
 
-/// Messages that wait for the client.
+/// Maximum number of queued messages.
 const WAITING_MAX: usize = 16;
 
-/// The client is gone, or takes nothing (RLY-63).
+/// The client has disconnected or stopped reading (RLY-63).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Gone;
 
-/// The client's end: a stream of messages, and a status at the end of one that
-/// did not end well.
+/// The client's end: a stream of messages, followed by a status if the stream failed.
 pub struct Outbox<T> {
     state: Arc<Mutex<State<T>>>,
-    /// What the stream takes until the client lets go of it.
+    /// The slots that the stream holds until the client drops it.
     _places: Box<dyn Send>,
 }
 
-/// A message, and the room that it takes until it has left.
+/// A message and the permit that it holds until it is sent.
 type Item<T> = (T, Option<OwnedSemaphorePermit>);
 
 struct State<T> {
@@ -41,7 +40,7 @@ pub(crate) struct Sender<T> {
     state: Arc<Mutex<State<T>>>,
 }
 
-/// Both ends.
+/// Creates both ends.
 pub(crate) fn outbox<T>(places: impl Send + 'static) -> (Sender<T>, Outbox<T>) {
     let (channel, receiver) = mpsc::channel(WAITING_MAX);
     let state = Arc::new(Mutex::new(State { waiting: Some(receiver), end: None }));
@@ -50,11 +49,12 @@ pub(crate) fn outbox<T>(places: impl Send + 'static) -> (Sender<T>, Outbox<T>) {
 }
 
 impl<T> Sender<T> {
-    /// Sends a message, and waits while the client is slow.
+    /// Sends a message, waiting if the client is slow.
     ///
     /// # Errors
-    /// [`Gone`] when the client is gone or has taken nothing for 60 s. The task
-    /// is to end then.
+    ///
+    /// [`Gone`] if the client has disconnected or has read nothing for 60 s. The task should then
+    /// end.
     pub(crate) async fn send(
         &self,
         message: T,
@@ -63,9 +63,10 @@ impl<T> Sender<T> {
         self.in_time(self.channel.send((message, room))).await
     }
 
-    /// Waits until the client has taken all that waits for it.
+    /// Waits until the client has read all queued messages.
     ///
     /// # Errors
+    ///
     /// As [`Sender::send`].
     pub(crate) async fn all_taken(&self) -> Result<(), Gone> {
         self.in_time(self.channel.reserve_many(WAITING_MAX)).await.map(drop)
@@ -82,12 +83,12 @@ impl<T> Sender<T> {
         Err(Gone)
     }
 
-    /// Ends the stream with a status, after the messages that wait.
+    /// Ends the stream with a status, after the queued messages.
     pub(crate) fn fail(self, status: Status) {
         lock(&self.state).end = Some(status);
     }
 
-    /// Ends when the client has let go of the stream.
+    /// Completes when the client has dropped the stream.
     pub(crate) async fn closed(&self) {
         self.channel.closed().await;
     }

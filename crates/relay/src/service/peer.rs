@@ -1,4 +1,4 @@
-//! Who called, as far as limits need it.
+//! Per-connection information about the caller, for applying limits.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -10,7 +10,7 @@ use tortalk_model::MonoMillis;
 use crate::env::Clock;
 use crate::rules::origin::Origin;
 
-/// A connection, as its calls see it.
+/// A connection, as seen by its calls.
 #[derive(Debug, Clone)]
 pub(crate) struct Peer {
     origin: Origin,
@@ -22,7 +22,7 @@ pub(crate) struct Peer {
 #[derive(Debug, Default)]
 pub(crate) struct Calls {
     open: AtomicUsize,
-    /// When the last one ended, or the connection began.
+    /// The time at which the last call ended or the connection started.
     idle_since: AtomicU64,
 }
 
@@ -33,8 +33,8 @@ impl Peer {
         Self { origin, calls: Arc::new(calls), clock: Some(clock.clone()) }
     }
 
-    /// The peer behind a request. One that came over no connection of ours
-    /// has the limits for all alone.
+    /// Returns the peer of a request. One that did not come through our listeners is subject only
+    /// to the global limits.
     pub(crate) fn of<T>(request: &Request<T>) -> Self {
         let extensions = request.extensions();
         let over_tls = extensions.get::<TlsConnectInfo<Self>>().map(TlsConnectInfo::get_ref);
@@ -58,7 +58,7 @@ impl Peer {
 }
 
 impl Calls {
-    /// Since when no call is open; `None` while one is.
+    /// Returns the time since which no call has been open, or `None` while one is.
     pub(crate) fn idle_since(&self) -> Option<MonoMillis> {
         let open = self.open.load(Ordering::Relaxed);
         (open == 0).then(|| MonoMillis(self.idle_since.load(Ordering::Relaxed)))

@@ -1,4 +1,4 @@
-//! Places for streams.
+//! Slots that limit concurrent streams.
 
 use std::sync::Arc;
 
@@ -6,14 +6,14 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::rules::origin::{Origin, onion_part};
 
-/// How many streams of one kind there may be (RLY-64).
+/// The limit on concurrent streams of one kind (RLY-64).
 pub(super) struct Places {
     all: Arc<Semaphore>,
-    /// Those that clients of the relay's onion service may have.
+    /// The slots available to clients of the relay's onion service.
     onion: Arc<Semaphore>,
 }
 
-/// One of them, until it is dropped.
+/// A stream slot, released on drop.
 pub(super) struct Place {
     _all: OwnedSemaphorePermit,
     _onion: Option<OwnedSemaphorePermit>,
@@ -25,7 +25,7 @@ impl Places {
         Self { all: places(max), onion: places(onion_part(max as u64) as usize) }
     }
 
-    /// A place, if there is one for who comes from there.
+    /// Takes a slot, if one is available to this origin.
     pub(super) fn take(&self, origin: Origin) -> Option<Place> {
         let one_of = |places: &Arc<Semaphore>| Arc::clone(places).try_acquire_owned().ok();
         let mut onion = None;

@@ -1,4 +1,4 @@
-//! Pull: one task for each owner.
+//! The `Pull` handler: one task per owner.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -23,16 +23,16 @@ use crate::rules::pull::{ProofError, Proved, SendWindow, check_proof};
 use crate::store::Queued;
 use crate::writer::Job;
 
-/// Bytes of envelopes that one read takes from the store, about.
+/// Approximate bytes of envelopes per store read.
 const CHUNK_BYTES: usize = 256 * 1024;
 
-/// Why a stream ends.
+/// The reason that a stream ends.
 enum End {
-    /// In order.
+    /// A graceful end.
     Ended(PullEndReason),
-    /// With an error.
+    /// An error.
     Failed(Status),
-    /// The client is gone, so nobody is told.
+    /// The client has disconnected, so nothing is sent.
     Gone,
 }
 
@@ -59,7 +59,7 @@ pub(super) async fn run(
     let mut stream = Serving { shared, origin, inbound, outbox };
     match stream.serve().await {
         End::Ended(reason) => {
-            // A client that does not take the end has gone without it.
+            // If the client does not read the end message, it has already left.
             let _gone = stream.outbox.send(PullAnswer::End(reason).into(), None).await;
         }
         End::Failed(status) => stream.outbox.fail(status),
@@ -92,14 +92,14 @@ impl Serving {
         let mailbox = proved.mailbox;
         let registered_until = self.register(proved).await?;
         add(&self.shared.metrics.pulls, 1);
-        // First listened, then read: nothing falls between.
+        // Subscribe before reading, so that no envelope is missed in between.
         // req: RLY-37
         let mut subscription = self.shared.hub.subscribe(mailbox);
         self.send(PullAnswer::Opened { registered_until }).await?;
         let mut window = SendWindow::new(self.shared.epoch);
         let age = sleep_until(Instant::now() + STREAM_LIFE_MAX);
         tokio::pin!(age);
-        // Whether the store may hold what was not sent.
+        // True if the store may hold unsent envelopes.
         let mut more = true;
         loop {
             let room = window.room();
@@ -127,7 +127,7 @@ impl Serving {
         }
     }
 
-    /// Sends a challenge and takes one proof for it.
+    /// Sends a challenge and verifies one proof for it.
     async fn prove(&mut self) -> Result<Proved, End> {
         let now = self.shared.environment.clock.now().wall;
         // req: RLY-27
@@ -161,14 +161,14 @@ impl Serving {
     async fn register(&self, proved: Proved) -> Result<UnixMillis, End> {
         let Proved { mailbox, deposit_key } = proved;
         let shared = &self.shared;
-        // Taken before it is known whether the mailbox is new: asking first would
-        // let many ask at once.
+        // Take the token before knowing whether the mailbox is new. Checking first would let many
+        // requests through at once.
         let admitted = shared.admit_mailbox(self.origin);
         let origin = self.origin;
         let registered = if admitted {
             shared.jobs.ask(|reply| Job::Register(mailbox, deposit_key, origin, reply)).await
         } else {
-            // Who is known is served whatever newcomers do.
+            // Existing mailboxes are served regardless of the rate limit for new ones.
             shared.jobs.ask(|reply| Job::Renew(mailbox, deposit_key, origin, reply)).await
         };
         let registered = registered.map_err(unavailable)?;
@@ -182,7 +182,7 @@ impl Serving {
         }
     }
 
-    /// Makes an acknowledgement durable, and with it all that have come by now.
+    /// Makes an acknowledgement durable, together with all others that have already arrived.
     async fn acknowledge(
         &mut self,
         mailbox: MailboxKey,
@@ -200,11 +200,11 @@ impl Serving {
             let job = |reply| Job::Acknowledge(mailbox, up_to, reply);
             self.shared.jobs.ask(job).await.map_err(unavailable)?;
         }
-        // What came before a mistake counts.
+        // Acknowledgements before an invalid one still count.
         Ok(taken?)
     }
 
-    /// Sends what fits. Returns whether there may be more.
+    /// Sends as much as the window allows. Returns true if there may be more.
     async fn send_queued(
         &self,
         mailbox: MailboxKey,
@@ -234,16 +234,17 @@ impl Serving {
     }
 }
 
-/// What the client sends.
+/// The client's side of the stream.
 struct Inbound {
     messages: Streaming<v1::PullRequest>,
-    /// How its side ended, found while something else was done.
+    /// A stream error that was found while polling for further acknowledgements.
     fault: Option<Status>,
     closed: bool,
 }
 
 impl Inbound {
-    /// The next message, if it is here already. An end is found again later.
+    /// Returns the next message if it has already arrived. The end of the stream is recorded and
+    /// reported later.
     async fn arrived(&mut self) -> Option<v1::PullRequest> {
         std::future::poll_fn(|context| {
             Poll::Ready(match Pin::new(&mut self.messages).poll_next(context) {
@@ -262,7 +263,7 @@ impl Inbound {
         .await
     }
 
-    /// The next message.
+    /// Waits for the next message.
     async fn message(&mut self) -> Result<Option<v1::PullRequest>, Status> {
         match self.fault.take() {
             Some(status) => Err(status),
@@ -297,7 +298,7 @@ async fn changed(subscription: &mut Subscription) -> Changed {
     }
 }
 
-/// How a stream ends whose messages cannot be read.
+/// Maps an error reading the client's messages to the end of the stream.
 fn of_transport(status: Status) -> End {
     match status.code() {
         tonic::Code::OutOfRange | tonic::Code::Internal | tonic::Code::InvalidArgument => {

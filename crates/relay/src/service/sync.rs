@@ -1,4 +1,4 @@
-//! Sync: one task for each stream of envelopes.
+//! The `Sync` handler: one task per stream of envelopes.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use crate::metrics::add;
 use crate::rules::sync::{Incoming, TooManyMalformed, Window, answer};
 use crate::writer::{Committed, Deposits, Job};
 
-/// Serves a stream until its client has ended it and has all answers.
+/// Serves a stream until the client has closed it and received all responses.
 pub(super) async fn run(
     shared: Arc<Shared>,
     inbound: Streaming<v1::SyncRequest>,
@@ -60,7 +60,7 @@ pub(super) async fn run(
         Some(End::Drained) => {
             outbox.fail(Status::unavailable("the relay is shutting down, or its clock was changed"))
         }
-        // Nobody counts it any more, so what waits for the client is not to wait for ever.
+        // The stream no longer counts against any limit, so its queued responses need a deadline.
         Some(End::GivesWay) => {
             let _gone = outbox.all_taken().await;
         }
@@ -68,11 +68,11 @@ pub(super) async fn run(
     }
 }
 
-/// Why nothing more is taken from a stream.
+/// The reason for no longer reading from a stream.
 enum End {
     Closed,
     Drained,
-    /// Another stream has its place.
+    /// The stream was evicted for another one.
     GivesWay,
     Failed(Status),
 }
@@ -86,7 +86,7 @@ struct Serving {
     end: Option<End>,
 }
 
-/// What has arrived on a stream at one moment.
+/// The messages read from a stream in one batch.
 #[derive(Default)]
 struct Arrived {
     incoming: Vec<Incoming>,
@@ -94,7 +94,7 @@ struct Arrived {
 }
 
 impl Serving {
-    /// Everything that has arrived, at least one message or the end.
+    /// Reads everything that has arrived, waiting for at least one message or the end.
     async fn next_batch(&mut self) -> Arrived {
         let mut arrived = Arrived::default();
         let now = self.shared.environment.clock.now().wall;
@@ -128,7 +128,7 @@ impl Serving {
         arrived
     }
 
-    /// Answers what is refused at once and hands the rest to the writer.
+    /// Sends the immediate refusals and submits the rest to the writer.
     async fn hand_over(
         &mut self,
         outbox: &Sender<v1::SyncResponse>,
@@ -174,7 +174,7 @@ impl Serving {
     }
 }
 
-/// How a stream ends whose messages cannot be read.
+/// Maps an error reading the client's messages to the end of the stream.
 fn of_transport(status: Status) -> End {
     match status.code() {
         // A message that is too long, or not protobuf.

@@ -1,8 +1,8 @@
-//! Who may leave envelopes: the `Sync` streams that are open.
+//! Slots for open `Sync` streams, with eviction.
 //!
-//! A client keeps its stream open while it has nothing to leave, and one stream is as good as
-//! another. So where there is no place for a new one, another ends for it, and somebody who holds
-//! as many as they can keeps nobody out.
+//! A client keeps its stream open even while idle, and streams are interchangeable. So when no slot
+//! is free, another stream is evicted for the new one, and a client that holds as many as it can
+//! locks nobody out.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use tortalk_model::MonoMillis;
 
 use crate::rules::origin::{Origin, onion_part};
 
-/// How many there may be, and which there are (RLY-64, RLY-82, RLY-83).
+/// The limits and the open streams (RLY-64, RLY-82, RLY-83).
 pub(super) struct Turns {
     max: usize,
     max_per_source: usize,
@@ -23,22 +23,22 @@ pub(super) struct Turns {
 
 #[derive(Default)]
 struct Open {
-    /// The number of the next one.
+    /// The id of the next stream.
     next: u64,
-    /// By where they come from, each under its number.
+    /// The streams by origin and id.
     streams: BTreeMap<Origin, BTreeMap<u64, Arc<Turn>>>,
     count: usize,
-    /// Those that came over the relay's onion service.
+    /// Number of streams over the relay's onion service.
     onion: usize,
 }
 
-/// What a stream is told by those that come after it, and they by it.
+/// State shared between a stream and the eviction logic: its last use and its eviction signal.
 pub(super) struct Turn {
     used: AtomicU64,
     over: Notify,
 }
 
-/// A place among the streams, until it is dropped or another stream has it.
+/// A stream's slot, held until it is dropped or evicted.
 pub(super) struct TurnPlace {
     turns: Arc<Turns>,
     origin: Origin,
@@ -50,8 +50,8 @@ impl Turns {
         Arc::new(Self { max, max_per_source, open: Mutex::default() })
     }
 
-    /// A place for who comes from there. It may be that of another stream, which is told to end;
-    /// `None` only where there is no place at all.
+    /// Takes a slot for this origin, evicting another stream if necessary. Returns `None` only if
+    /// there are no slots at all.
     pub(super) fn take(
         self: &Arc<Self>,
         origin: Origin,
@@ -83,7 +83,8 @@ impl Turns {
 }
 
 impl Open {
-    /// How many who comes from there has. Behind a shared address each is somebody else's.
+    /// Returns the number of streams that count against an origin. Behind a shared address, each
+    /// belongs to a different user.
     fn of(&self, origin: Origin) -> usize {
         match origin {
             Origin::Shared => 0,
@@ -91,8 +92,8 @@ impl Open {
         }
     }
 
-    /// Ends a stream for one that comes from `newcomer`: of those who have most, the one that has
-    /// left nothing for longest. Who has as many as anybody gives up one of their own.
+    /// Evicts a stream for one from `newcomer`: the longest idle stream of the origin that has the
+    /// most. If the newcomer has as many as any other, it loses one of its own.
     fn end_one(&mut self, newcomer: Origin, among: impl Fn(Origin) -> bool) -> Option<()> {
         let all = self.streams.iter().filter(|(origin, _)| among(**origin));
         let all = all.flat_map(|(&origin, theirs)| {
@@ -133,12 +134,12 @@ impl Open {
 }
 
 impl Turn {
-    /// Something was left on the stream.
+    /// Records that an envelope was deposited on the stream.
     pub(super) fn is_used(&self, now: MonoMillis) {
         self.used.store(now.0, Ordering::Relaxed);
     }
 
-    /// Ends when another stream has the place.
+    /// Completes when the stream is evicted.
     pub(super) async fn is_over(&self) {
         self.over.notified().await;
     }
@@ -146,7 +147,7 @@ impl Turn {
 
 impl Drop for TurnPlace {
     fn drop(&mut self) {
-        // One that had to end is gone from there already.
+        // An evicted stream has already been removed.
         let _ended = self.turns.lock().remove(self.origin, self.number);
     }
 }
@@ -214,7 +215,7 @@ mod tests {
         let held: Vec<Held> = (1..5).map(|last| take(&turns, address(last), 0)).collect();
         let again = take(&turns, address(4), 1);
         assert!(held[..3].iter().all(goes_on) && !goes_on(&held[3]) && goes_on(&again));
-        // Behind a shared address everybody has one.
+        // Behind a shared address, each stream counts as a separate user.
         let shared = take(&turns, Origin::Shared, 2);
         let more = take(&turns, Origin::Shared, 3);
         assert!(goes_on(&shared) && goes_on(&more) && goes_on(&again));

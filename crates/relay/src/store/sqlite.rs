@@ -1,7 +1,7 @@
-//! SQLite: one file, one writer at a time, readers beside it.
+//! The SQLite store: one file, one writer at a time, and concurrent readers.
 //!
-//! Acknowledging moves one number. The bytes of what was acknowledged go later,
-//! by ranges, while nobody waits.
+//! An acknowledgement only advances a cursor. The acknowledged content is deleted later, in ranges,
+//! while no client is waiting.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -21,25 +21,24 @@ mod values;
 use disk::Disk;
 pub use reader::SqliteReader;
 
-/// The file in a relay's folder.
+/// Name of the database file in a relay's directory.
 pub const STORE_FILE: &str = "relay.sqlite";
 
-/// Pages in the write-ahead log before it is copied into the file: 32 MiB. A
-/// relay writes much and waits for every copy.
+/// WAL size in pages that triggers a checkpoint: 32 MiB. A relay writes a lot and waits for every
+/// checkpoint.
 const CHECKPOINT_PAGES: i64 = 8_192;
-/// A longer log is copied and begun anew before the next transaction. It gets there when
-/// somebody is always reading: SQLite begins it anew only when nobody is.
+/// A longer WAL is checkpointed and restarted before the next transaction. It grows this long if
+/// there is always an active reader, because SQLite only restarts it when there is none.
 const LOG_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// A log that is not longer keeps its place on a disk that is nearly full, so that
-/// owners can still acknowledge when others have filled it.
+/// A WAL up to this size is not truncated on a nearly full disk, so that owners can still
+/// acknowledge after other processes have filled it.
 const LOG_BYTES_KEPT: u64 = 16 * 1024 * 1024;
-/// How long the writer waits for those who read an older state before it goes on
-/// with the log as it is.
+/// Time that the writer waits for readers of an older snapshot before continuing with the WAL as it
+/// is.
 const LOG_PATIENCE: Duration = Duration::from_millis(50);
-/// By how much the log grows before that is tried again.
+/// WAL growth before a blocked checkpoint is retried.
 const LOG_BYTES_AGAIN: u64 = 4 * 1024 * 1024;
-/// Pages that a writer keeps in memory, in KiB: the indexes of some hundred
-/// thousand envelopes.
+/// The writer's page cache in KiB, enough for the indexes of a few hundred thousand envelopes.
 const CACHE_KIB: i64 = 16 * 1024;
 
 const SCHEMA: Schema = Schema::new(
@@ -51,7 +50,7 @@ const SCHEMA: Schema = Schema::new(
         Migration { number: 2, sql: include_str!("../../migrations/0002.sql") },
     ],
 );
-/// The mark of the file: "toRl".
+/// The file's application id: "toRl".
 const APPLICATION_ID: u32 = 0x746f_526c;
 
 /// A relay's database file.
@@ -61,11 +60,11 @@ pub struct SqliteBackend {
 }
 
 impl SqliteBackend {
-    /// Opens the database in `folder`, and makes it with a new epoch when it is
-    /// missing.
+    /// Opens the database in `folder`, creating it with a new epoch if it is missing.
     ///
     /// # Errors
-    /// [`StoreError`] when it cannot be opened.
+    ///
+    /// [`StoreError`] if it cannot be opened.
     pub fn open(folder: &Path, entropy: &mut dyn Entropy) -> Result<Self, StoreError> {
         let backend = Self { path: folder.join(STORE_FILE) };
         let connection = backend.connect()?;
@@ -80,17 +79,18 @@ impl SqliteBackend {
         Ok(backend)
     }
 
-    /// The database in `folder`, to read beside a relay that runs; `None` when there is
-    /// none yet.
+    /// Returns the database in `folder` for reading alongside a running relay, or `None` if it does
+    /// not exist yet.
     pub fn existing(folder: &Path) -> Option<Self> {
         let path = folder.join(STORE_FILE);
         path.exists().then_some(Self { path })
     }
 
-    /// Gives the database a new epoch, as after a backup was put in its place.
+    /// Gives the database a new epoch, as needed after restoring a backup.
     ///
     /// # Errors
-    /// [`StoreError`] when it cannot be opened or written.
+    ///
+    /// [`StoreError`] if it cannot be opened or written.
     pub fn renew_epoch(&self, entropy: &mut dyn Entropy) -> Result<Epoch, StoreError> {
         let epoch = Epoch::from_bytes(entropy::array(entropy));
         self.connect()?
@@ -128,14 +128,13 @@ impl Backend for SqliteBackend {
 pub struct SqliteWriter {
     connection: Connection,
     path: PathBuf,
-    /// As long as this the log was when others kept it from being begun anew.
+    /// The WAL's size when readers last prevented its restart.
     log_tried: u64,
 }
 
 impl SqliteWriter {
-    /// Copies the log into the file and begins it anew, where it is too long. That
-    /// needs as much room as the log has, so there is little in it where the disk is
-    /// nearly full.
+    /// Checkpoints and restarts the WAL if it is too long. A checkpoint needs as much space as the
+    /// WAL, so the WAL is kept short on a nearly full disk.
     fn shorten_log(&mut self, disk: Disk) {
         let mut log = self.path.clone().into_os_string();
         log.push("-wal");
@@ -153,7 +152,7 @@ impl SqliteWriter {
             self.connection.query_row(&sql, [], |row| row.get::<_, i64>(0))
         });
         self.log_tried = if busy == Ok(0) { 0 } else { bytes };
-        // A timeout is a number in memory: setting it does not fail.
+        // The timeout is only a value in memory, so setting it cannot fail.
         let _set = self.connection.busy_timeout(tortalk_sqlite::BUSY_TIMEOUT);
     }
 }
@@ -170,13 +169,12 @@ impl Writer for SqliteWriter {
     }
 }
 
-/// The number of a time in the database. Times beyond what fits are the end of
-/// time.
+/// Converts a time to its column value, saturating at the maximum.
 fn time(value: UnixMillis) -> i64 {
     i64::try_from(value.0).unwrap_or(i64::MAX)
 }
 
-/// One row of a query, if there is one.
+/// Returns the first row of a query, if any.
 fn one<T>(
     connection: &Connection,
     sql: &str,
@@ -189,7 +187,7 @@ fn one<T>(
     Ok(row.map_err(StoreFault::from)?)
 }
 
-/// All rows of a query.
+/// Returns all rows of a query.
 fn all<T>(
     connection: &Connection,
     sql: &str,
@@ -202,7 +200,7 @@ fn all<T>(
     Ok(rows.map_err(StoreFault::from)?)
 }
 
-/// How many rows a statement changed.
+/// Executes a statement and returns the number of changed rows.
 fn run(
     connection: &Connection,
     sql: &str,

@@ -1,4 +1,4 @@
-//! Info, purging and card drops, over a socket.
+//! Tests for info, purging and card drops, over a socket.
 
 use tonic::Code;
 use tortalk_keys::Signature;

@@ -1,4 +1,4 @@
-//! What every store owes: written once, run against each.
+//! Contract tests, run against every store implementation.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,7 +19,7 @@ use tortalk_testkit::Seeded;
 
 use crate::support::{DAY, HOUR, Maker, Owner, START};
 
-/// A store that makes writers and readers without saying of what type.
+/// A type-erased store.
 pub(crate) trait World: Sync {
     fn writer(&self) -> Box<dyn Writer>;
     fn reader(&self) -> Box<dyn Reader>;
@@ -53,7 +53,7 @@ pub(crate) fn on_each(test: impl Fn(&dyn World)) {
     }
 }
 
-/// Does something in one transaction at a time of the test's choice.
+/// Runs operations in one transaction, at a time that the test chooses.
 pub(crate) fn at<T>(
     writer: &mut dyn Writer,
     now: UnixMillis,
@@ -89,7 +89,8 @@ fn of_two_interleaved_writers_the_smaller_sequence_is_never_committed_later() {
         }
         let running = AtomicBool::new(true);
         std::thread::scope(|scope| {
-            // Somebody who follows a mailbox as owners do: it never looks back.
+            // A reader that follows a mailbox as an owner does, never rereading earlier sequence
+            // numbers.
             let followers: Vec<_> = owners
                 .iter()
                 .map(|owner| {
@@ -261,7 +262,7 @@ fn a_reader_keeps_to_order_and_bounds() {
     });
 }
 
-/// One of everything that clients can cause.
+/// One of each operation that clients can cause.
 enum Step {
     Register(usize),
     Deposit(usize),
@@ -286,7 +287,7 @@ fn draw(seeded: &mut Seeded) -> Step {
     }
 }
 
-/// Everything that can be seen of a store.
+/// The observable state of a store.
 #[derive(Debug, PartialEq)]
 struct Seen {
     outcomes: Vec<Outcome>,

@@ -1,7 +1,7 @@
-//! Every prefix of the log that a store has written, opened again.
+//! Crash tests that reopen every prefix of a store's WAL.
 //!
-//! A commit has ended with a sync, so what was on the disk by then is there. What
-//! was written after it may be there in part, torn, or in another order.
+//! A commit ends with an fsync, so everything written before it is on disk. Later writes may be
+//! partial, torn or reordered.
 
 use std::fs;
 use std::path::Path;
@@ -17,15 +17,15 @@ use tortalk_testkit::Seeded;
 use crate::contract::{at, register};
 use crate::support::{Maker, Owner, START};
 
-/// A frame of the log: a header and a page.
+/// Size of a WAL frame: a header and a page.
 const FRAME: usize = 24 + 4_096;
 const LOG_HEADER: usize = 32;
 
-/// What had been promised when the log had a length.
+/// The data that was committed when the WAL had a given length.
 #[derive(Clone, Default)]
 struct Promised {
     log: usize,
-    /// Envelopes in order of sequence, with it.
+    /// The envelopes in order, with their sequence numbers.
     stored: Vec<(u64, EnvelopeId)>,
     purged: Vec<u64>,
     acknowledged: u64,
@@ -41,10 +41,10 @@ fn log_of(folder: &Path) -> Vec<u8> {
     fs::read(folder.join(format!("{STORE_FILE}-wal"))).unwrap_or_default()
 }
 
-/// Works with a store, and notes after each commit what was promised by then.
+/// Runs a workload and records the committed state after each commit.
 fn record(folder: &Path) -> Recorded {
     let backend = SqliteBackend::open(folder, &mut Seeded::new(1)).expect("an empty folder");
-    // Kept open, so that nothing is copied out of the log at the end.
+    // Kept open, so that no checkpoint runs at the end.
     let mut writer = backend.writer().expect("a store");
     let owner = Owner::new(1);
     let (mut maker, mut seeded) = (Maker::new(1), Seeded::new(2));
@@ -89,7 +89,7 @@ fn record(folder: &Path) -> Recorded {
     Recorded { database, log: log_of(folder), promises }
 }
 
-/// Opens what a crash has left, and holds it against what was promised.
+/// Opens the files left by a crash and checks them against the committed state.
 fn check(database: &[u8], log: &[u8], least: &Promised, most: &Promised, what: &str) {
     let folder = tortalk_testkit::folder_in_memory();
     fs::write(folder.path().join(STORE_FILE), database).expect("our own folder");
@@ -125,7 +125,7 @@ fn check(database: &[u8], log: &[u8], least: &Promised, most: &Promised, what: &
     writer.group().expect("a group").commit().expect("a commit");
 }
 
-/// The last promise whose log was complete at a length, and the one after it.
+/// Returns the last commit that is complete at this WAL length, and the one after it.
 fn around(promises: &[Promised], length: usize) -> (&Promised, &Promised) {
     let least = promises.iter().rposition(|promised| promised.log <= length).expect("the first");
     (&promises[least], promises.get(least + 1).unwrap_or(&promises[least]))
@@ -182,7 +182,7 @@ fn a_copy_of_the_log_into_the_file_may_end_anywhere() {
     let folder = tortalk_testkit::folder_in_memory();
     let Recorded { database, log, promises } = record(folder.path());
     let last = promises.last().expect("some");
-    // The same file after the copy.
+    // The same file after the checkpoint.
     let copied = tortalk_testkit::folder_in_memory();
     let path = copied.path().join(STORE_FILE);
     fs::write(&path, &database).expect("our own folder");

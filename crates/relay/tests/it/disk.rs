@@ -1,4 +1,4 @@
-//! What a relay takes of its disk, and what becomes of it when that is full.
+//! Tests for the relay's disk usage and its behaviour on a full disk.
 
 use std::fs;
 use std::io::Read as _;
@@ -23,14 +23,14 @@ use crate::support::disk::Disk;
 use crate::support::{DAY, Maker, Options, Owner, START, TestRelay};
 
 const MIB: u64 = 1024 * 1024;
-/// A plaintext of four KiB.
+/// A plaintext size of 4 KiB.
 const BUCKET: usize = 4_096;
 
 fn size(folder: &Path, suffix: &str) -> u64 {
     fs::metadata(folder.join(format!("{STORE_FILE}{suffix}"))).map_or(0, |file| file.len())
 }
 
-/// So many envelopes come in one transaction, and their owner has them at its end.
+/// Deposits `count` envelopes and acknowledges them in one transaction.
 fn pass_through(writer: &mut dyn Writer, owner: &Owner, maker: &mut Maker, count: usize) {
     at(writer, START, |batch| {
         for _ in 0..count {
@@ -38,7 +38,7 @@ fn pass_through(writer: &mut dyn Writer, owner: &Owner, maker: &mut Maker, count
             let incoming = Incoming { stamp: owner.stamp(&envelope), envelope };
             assert_eq!(batch.deposit(&incoming), Ok(Outcome::Stored));
         }
-        // No further than what was given.
+        // Clamped to the issued sequence numbers.
         batch.acknowledge(&owner.mailbox(), u64::MAX).expect("no fault");
     });
 }
@@ -55,7 +55,7 @@ fn what_comes_in_takes_the_place_of_what_was_acknowledged() {
         pass_through(&mut writer, &owner, &mut maker, 500);
     }
     drop(writer);
-    // 100 MiB have come, and never more than 3 at a time; 7,168 ids are remembered.
+    // 100 MiB have passed through, at most 3 MiB at a time; 7,168 tombstones remain.
     let file = size(folder.path(), "");
     assert!(file < 12 * MIB, "{} MiB", file / MIB);
 }
@@ -79,7 +79,7 @@ fn the_log_has_an_end_although_somebody_is_always_reading() {
             let mut readers = [reader(), reader()];
             look(&readers[0]);
             while !is_over.load(Ordering::Relaxed) {
-                // The next one begins before the last one ends.
+                // The next read starts before the previous one ends.
                 look(&readers[1]);
                 readers[0].execute_batch("COMMIT").expect("no fault");
                 readers.swap(0, 1);
@@ -97,7 +97,7 @@ fn the_log_has_an_end_although_somebody_is_always_reading() {
     assert!(longest < 80 * MIB, "{} MiB", longest / MIB);
 }
 
-/// Leaves envelopes until one is refused, and returns how many were stored.
+/// Deposits envelopes until one is refused, and returns the number stored.
 async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) -> usize {
     let mut client = test.client().await;
     let mut stream = SyncStream::open(&mut client, test.key).await;
@@ -110,7 +110,7 @@ async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) ->
         let mut is_full = false;
         for (_, said) in stream.outcomes(50).await {
             match said {
-                // One behind a refused one may find room again.
+                // An envelope after a refused one may fit again.
                 Said::Stored => stored += 1,
                 Said::Refused(DepositRefusal::Busy) => is_full = true,
                 other => panic!("{other:?}"),
@@ -122,7 +122,7 @@ async fn leave_until_full(test: &TestRelay, owner: &Owner, maker: &mut Maker) ->
     }
 }
 
-/// Fetches so many and acknowledges them.
+/// Fetches and acknowledges `count` envelopes.
 async fn take(test: &TestRelay, owner: &Owner, count: usize) {
     let mut client = test.client().await;
     let mut stream = PullStream::open(test, &mut client, owner).await;
@@ -132,7 +132,7 @@ async fn take(test: &TestRelay, owner: &Owner, count: usize) {
         stream.ack(some.last().expect("at least one").0).await;
         left -= some.len();
     }
-    // What was sent beyond those stays.
+    // Envelopes sent beyond those remain stored.
     stream.requests = None;
     stream.end().await.expect("an end in order");
 }
@@ -157,7 +157,7 @@ async fn a_relay_that_has_filled_its_disk_frees_itself() {
     let second = leave_until_full(&test, &owner, &mut maker).await;
     assert!(second > first / 2, "{second} after {first}");
 
-    // A new start changes nothing of it.
+    // A restart changes none of this.
     let test = TestRelay::with(options(test.stop().await)).await;
     let held = first - first * 9 / 10 + second;
     take(&test, &owner, held / 2).await;
@@ -183,7 +183,7 @@ async fn where_others_fill_the_disk_owners_are_served_and_nothing_new_is_taken()
     let some: Vec<_> =
         (0..500).map(|_| stamped(maker.of_bucket(owner.mailbox(), BUCKET))).collect();
     assert!(deposit(&test, &some).await.iter().all(|(_, said)| *said == Said::Stored));
-    // The relay sees it coming, and copies its log into the file while there is room.
+    // The relay notices the disk filling up and checkpoints while there is still room.
     disk.fill(3 * MIB);
     test.relay().sweep().await;
     let ballast = disk.fill(0);
@@ -226,7 +226,7 @@ fn a_file_that_is_as_large_as_it_may_be_takes_nothing_in() {
     let after = batch.room().allowed;
     assert!(after < before - 500 * 1_481, "{after} of {before}");
     assert_eq!(batch.deposit(&maker.stamped(&owner)), Ok(Outcome::Stored));
-    // As when nothing is left of it.
+    // As if no capacity were left.
     batch.take_nothing();
     let busy = Ok(Outcome::Refused(DepositRefusal::Busy));
     assert_eq!(batch.deposit(&maker.stamped(&owner)), busy);

@@ -1,4 +1,4 @@
-//! The rules on a store, with the time in the test's hands.
+//! Tests of the rules on a store, with time controlled by the test.
 
 use tortalk_keys::relay_proof::card_drop;
 use tortalk_model::envelope::purge_hash;
@@ -155,7 +155,7 @@ fn a_purge_key_forgets_what_it_opens_and_nothing_else() {
             at(writer, START, |batch| batch.purge(keys).expect("no fault"));
         };
         purge(&mut *writer, &[PurgeKey::from_bytes([1; 32])]);
-        // The commitment itself is no key.
+        // The commitment itself is not a key.
         let hash = *purge_hash(&keys[0]).as_bytes();
         purge(&mut *writer, &[PurgeKey::from_bytes(hash)]);
         assert_eq!(queued(&mut *reader, &owner.mailbox(), 0), [1, 2, 3]);
@@ -194,7 +194,7 @@ fn what_is_remembered_of_one_envelope_takes_no_other_with_it() {
             batch.acknowledge(&owner.mailbox(), 2).expect("no fault");
         });
         sweep_all(&mut *world.writer(), START);
-        // A store may put these where the first ones were.
+        // A store may reuse the first ones' rows for these.
         leave(late);
         leave(late);
         sweep_all(&mut *world.writer(), soon.saturating_add(DAY + HOUR));
@@ -270,7 +270,7 @@ fn what_is_remembered_is_bounded() {
         let (owner, mut maker) = (Owner::new(1), Maker::new(1));
         let mut writer = world.writer();
         register(&mut *writer, &owner, START);
-        // Purged ones: the owner never comes, so nothing moves its cursor.
+        // Purged envelopes: the owner never connects, so the cursor does not move.
         let mut purged = Vec::new();
         for _ in 0..11 {
             let some: Vec<_> = (0..100).map(|_| maker.with_purge_key(owner.mailbox())).collect();
@@ -299,7 +299,7 @@ fn of_acknowledged_ones_the_newest_are_remembered() {
         let mut writer = world.writer();
         register(&mut *writer, &owner, START);
         let (mut first, mut last) = (Vec::new(), Vec::new());
-        // By then it has its whole quota.
+        // By then the mailbox has its full quota.
         let later = START.saturating_add(DAY * 7);
         at(&mut *writer, later, |batch| {
             for i in 0..COUNT {

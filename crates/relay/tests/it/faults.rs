@@ -1,4 +1,4 @@
-//! A store whose code panics: what was asked fails, and the relay serves on or ends.
+//! Tests with a store that panics: the request fails, and the relay either continues or exits.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -25,7 +25,7 @@ use tortalk_testkit::Seeded;
 
 use crate::support::{Client, PATIENCE};
 
-/// A store that panics so many times more.
+/// A store that panics a given number of times.
 #[derive(Clone)]
 struct Faulty {
     inner: MemoryBackend,
@@ -138,7 +138,7 @@ async fn a_panic_while_writing_costs_one_group() {
     let store = faulty();
     let (mut client, served) = start(&store).await;
     store.writing.store(1, Ordering::SeqCst);
-    // A sweep may have had it.
+    // A sweep may have triggered the panic instead.
     let _failed = write(&mut client).await;
     assert_eq!(store.writing.load(Ordering::SeqCst), 0);
     assert_eq!(write(&mut client).await, Ok(()));
@@ -150,7 +150,7 @@ async fn a_relay_that_cannot_write_any_more_ends() {
     let store = faulty();
     let (_client, served) = start(&store).await;
     store.writing.store(usize::MAX, Ordering::SeqCst);
-    // What is due is looked for every second.
+    // A sweep runs every second.
     let ended = timeout(PATIENCE, served).await.expect("it ends by itself").expect("no panic");
     let line = ended.expect_err("it failed").to_string();
     assert!(

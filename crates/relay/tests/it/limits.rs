@@ -1,4 +1,4 @@
-//! What strangers may use up.
+//! Tests for the limits on unauthenticated clients.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -14,16 +14,16 @@ use tortalk_rpc::{PullStep, v1};
 use crate::support::client::{PullStream, Said, SyncStream, deposit, proof, register};
 use crate::support::{Client, Maker, Options, Owner, PATIENCE, TestRelay, Way};
 
-/// What a client of HTTP/2 sends first.
+/// The HTTP/2 client connection preface.
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
 
 async fn connect(address: SocketAddr) -> TcpStream {
     TcpStream::connect(address).await.expect("a relay that listens")
 }
 
-/// Whether the relay speaks on a connection, or closes it.
+/// True if the relay responds on a connection rather than closing it.
 async fn is_served(stream: &mut TcpStream) -> bool {
-    // A connection that is closed already may refuse this too.
+    // The write may fail too, if the connection is already closed.
     let _closed = stream.write_all(PREFACE).await;
     let mut byte = [0];
     let read = timeout(PATIENCE, stream.read(&mut byte)).await.expect("an answer in time");
@@ -75,7 +75,7 @@ async fn an_address_that_uses_up_its_connections_leaves_others_served() {
             assert_eq!(is_served(&mut stream).await, place < 2, "its limit is two");
             greedy.push(stream);
         }
-        // No HTTP/2 at all.
+        // Not HTTP/2 at all.
         greedy[0].write_all(&[0xff; 64]).await.expect("it is open");
         assert!(is_served(&mut connect(test.address).await).await);
         drop(greedy);
@@ -134,8 +134,7 @@ async fn a_connection_without_a_call_is_closed_after_five_minutes() {
         let mut stream = connect(test.address).await;
         stream.write_all(PREFACE).await.expect("it is open");
         let started = Instant::now();
-        // It answers what the relay asks to see that it lives, so only idleness
-        // ends it.
+        // Answer the keepalive pings, so that only idleness closes the connection.
         let mut bytes = Vec::new();
         loop {
             let mut some = [0; 256];
@@ -159,7 +158,7 @@ async fn a_connection_without_a_call_is_closed_after_five_minutes() {
     }
 }
 
-/// The first whole HTTP/2 frame of some bytes.
+/// Removes and returns the first complete HTTP/2 frame.
 fn take_frame(bytes: &mut Vec<u8>) -> Option<Vec<u8>> {
     let length = match bytes[..] {
         [a, b, c, ..] => usize::from(a) << 16 | usize::from(b) << 8 | usize::from(c),
@@ -223,7 +222,7 @@ async fn calls_of_one_address_have_a_rate() {
         assert_eq!(refused.code(), Code::ResourceExhausted);
         let refused = PullStream::challenge(&mut client).await.map(|_| ()).expect_err("the rate");
         assert_eq!(refused.code(), Code::ResourceExhausted);
-        // Leaving envelopes is bounded otherwise.
+        // Deposits are limited by other means.
         let envelope = Maker::new(1).envelope(owner.mailbox());
         let said = deposit(&test, &[(envelope.clone(), owner.stamp(&envelope))]).await;
         assert_eq!(said, [(envelope.id(), Said::Stored)]);
@@ -243,7 +242,7 @@ async fn calls_of_all_have_a_rate_and_a_purge_counts_as_four() {
         client.purge(v1::PurgeRequest::default()).await.expect("four of five");
         let refused = client.purge(v1::PurgeRequest::default()).await.expect_err("one is left");
         assert_eq!(refused.code(), Code::ResourceExhausted);
-        // Of five, those who come over the onion service have four.
+        // Clients of the onion service get four of the five.
         let left = usize::from(way == Way::Port);
         assert_eq!(calls_until_refused(&mut client).await, left);
         drop(client);
@@ -325,7 +324,7 @@ async fn two_addresses_that_hold_all_streams_leave_one_to_a_third() {
         for last in [2, 3] {
             let mut client = test.client_from(last).await;
             for _ in 0..16 {
-                // Of those who hold most, one ends for each that comes too late.
+                // Each stream beyond the limit evicts one from the address that holds the most.
                 held.push(SyncStream::open(&mut client, test.key).await);
             }
         }
@@ -359,7 +358,7 @@ async fn a_stream_that_gives_way_has_its_answers_and_ends_in_order() {
             test.clock.advance(Duration::from_secs(1));
             streams.push(stream);
         }
-        // The first is used again, so the second has been idle for longest.
+        // Use the first again, so that the second has been idle longest.
         let envelope = maker.envelope(owner.mailbox());
         streams[0].send(&envelope, &owner.stamp(&envelope)).await;
         assert_eq!(streams[0].outcomes(1).await, [(envelope.id(), Said::Stored)]);
@@ -389,7 +388,7 @@ async fn who_takes_no_end_keeps_no_place() {
     let mut deaf = Vec::new();
     for i in 0..4 {
         let stream = SyncStream::open(&mut client, test.key).await;
-        // Its window lets no answer through.
+        // Its flow control window blocks all responses.
         for j in 0..8 {
             stream.send_raw(&[i, j], &[]).await;
         }

@@ -1,4 +1,4 @@
-//! Tests of the relay, from its rules to whole processes.
+//! Relay tests, from the rules up to whole processes.
 
 mod cards;
 mod contract;

@@ -1,4 +1,4 @@
-//! The listener of the relay's onion service, as Tor and others reach it.
+//! Tests for the onion service's listener, as reached by Tor and by others.
 
 use std::net::{IpAddr, SocketAddr};
 use std::os::unix::fs::PermissionsExt;
@@ -28,7 +28,7 @@ async fn nobody_else_reaches_the_listener() {
     std::fs::create_dir(&tor).expect("a free name");
     std::fs::set_permissions(&tor, PermissionsExt::from_mode(0o755)).expect("our own");
     for _ in 0..2 {
-        // Again in the same place, as after kill -9.
+        // Bind again at the same path, as after kill -9.
         let (listener, target) = OnionListener::bind(&tor).await.expect("a socket");
         let PortAddress::Unix(path) = &target else { panic!("{target:?}") };
         assert_eq!(path.parent(), Some(tor.as_path()));
@@ -46,7 +46,7 @@ async fn a_connection_that_names_no_circuit_is_closed() {
     let preface = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
     let served = async |start: &[u8]| {
         let mut stream = connect(&target).await;
-        // What is wrong may end it before all is written.
+        // The invalid data may close the connection before everything is written.
         let _closed = stream.write_all(start).await;
         let _closed = stream.write_all(preface).await;
         let begun = Instant::now();
@@ -55,7 +55,7 @@ async fn a_connection_that_names_no_circuit_is_closed() {
         (said, begun.elapsed())
     };
     assert!(served(line(7).as_bytes()).await.0);
-    // Nothing else is wrong with it.
+    // Valid except for its length.
     let widest = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255";
     let long = format!("PROXY TCP6 {widest} {widest} 65535 65535\r\n");
     for wrong in ["", "PROXY UNKNOWN\r\n", &line(7)[1..], &long] {
@@ -71,7 +71,7 @@ async fn a_connection_that_names_no_circuit_is_closed() {
     test.stop().await;
 }
 
-/// Connects from an address of its own. Whether the relay has said something to it, too.
+/// Connects from a distinct address. Returns the stream, with true if the relay responded.
 async fn is_served(last: u8, to: SocketAddr) -> (bool, TcpStream) {
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.bind((IpAddr::from([127, 0, 0, last]), 0).into()).expect("all of 127/8 is loopback");
@@ -121,7 +121,7 @@ async fn who_uses_up_the_onion_service_leaves_a_quarter_of_the_mailboxes() {
         (&over_tor, 4, false),
         (&by_port, 4, true),
         (&by_port, 5, false),
-        // Who is known stays so.
+        // An existing mailbox is still served.
         (&over_tor, 1, true),
     ] {
         let mut stream = PullStream::challenge(&mut by.clone()).await.expect("a stream is taken");

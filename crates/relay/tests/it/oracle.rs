@@ -1,5 +1,5 @@
-//! What a relay's store has to answer, written down as plainly as it can be, and
-//! random groups of wishes that show whether each store does (spec/relay.md).
+//! Model-based tests: a minimal reference model of a relay's store (spec/relay.md), compared with
+//! each store on random groups of operations.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -23,16 +23,16 @@ use crate::support::{DAY, HOUR, Maker, Owner, START};
 
 const OWNERS: u8 = 4;
 const ENVELOPES: u8 = 40;
-/// Two envelopes share each.
+/// Each key is shared by two envelopes.
 const PURGE_KEYS: u8 = 20;
-/// Of the smallest envelope, with what a quota adds.
+/// Quota cost of the smallest envelope, including overhead.
 const COST: u64 = 1481 + 256;
-/// Small enough to be used up: two unstamped envelopes and fourteen others for
-/// one mailbox, twenty in all, and a place less than there are owners.
+/// Quotas small enough to exhaust: two unstamped and fourteen stamped envelopes per mailbox, twenty
+/// in total, and one mailbox fewer than there are owners.
 const QUOTAS: Quotas =
     Quotas { mailbox_bytes: 16 * COST, total_bytes: 20 * COST, mailboxes: OWNERS as u64 - 1 };
 
-/// What happens in one group.
+/// One operation in a group.
 #[derive(Debug, Clone)]
 enum Wish {
     Register(u8),
@@ -66,7 +66,7 @@ struct Letter {
     n: u8,
     stamped: bool,
     cost: u64,
-    /// Purged: its id is remembered, and nothing else.
+    /// True for a tombstone, of which only the id remains.
     purged: bool,
 }
 
@@ -74,7 +74,7 @@ struct Letter {
 struct Mailbox {
     until: UnixMillis,
     next_seq: u64,
-    /// The owner holds all up to here.
+    /// The owner has acknowledged everything up to here.
     cursor: u64,
     letters: BTreeMap<u64, Letter>,
     card: Option<(u64, u8, UnixMillis)>,
@@ -97,7 +97,7 @@ struct Relay {
     first_seq: u64,
 }
 
-/// The relay as it has to be, the time, and what the last group was answered.
+/// The reference state, the time and the expected results of the last group.
 #[derive(Debug, Clone)]
 struct Expected {
     relay: Relay,
@@ -250,7 +250,7 @@ impl ReferenceStateMachine for Groups {
     }
 }
 
-/// `highest` is above every sequence that was given.
+/// Generates an operation. `highest` exceeds every issued sequence number.
 fn wish(highest: u64) -> impl Strategy<Value = Wish> {
     let owner = || 0..OWNERS;
     prop_oneof![
@@ -266,7 +266,7 @@ fn wish(highest: u64) -> impl Strategy<Value = Wish> {
     ]
 }
 
-/// A relay's store on a disk and one in memory.
+/// A store on disk and one in memory.
 struct Stores {
     folder: TempDir,
     sqlite: SqliteBackend,
@@ -321,7 +321,7 @@ enum End {
 }
 
 impl Stores {
-    /// What each of the stores answers.
+    /// Applies operations to both stores and returns each one's results.
     fn grant(&self, wishes: &[Wish], now: UnixMillis, end: End) -> [Vec<Answer>; 2] {
         let mut writers: [Box<dyn Writer>; 2] = [
             Box::new(self.sqlite.writer().expect("a store")),
@@ -432,7 +432,7 @@ fn expires_at(n: u8) -> UnixMillis {
     START.saturating_add(HOUR * 12 * u32::from(n)).ceil_to_hour()
 }
 
-/// Equal numbers are equal envelopes; every fourth is larger than the others.
+/// Generates an envelope deterministically from its number. Every fourth is larger.
 fn envelope(n: u8) -> Envelope {
     let mut maker = Maker::new(u64::from(n));
     maker.expires_at = expires_at(n);

@@ -1,4 +1,4 @@
-//! The program as a process: its lines, its end, and what kill -9 leaves.
+//! Tests of the relay as a process: its output, shutdown, and durability after kill -9.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead as _, BufReader, Read as _};
@@ -154,7 +154,7 @@ async fn an_operator_sees_how_much_waits_while_the_relay_runs() {
     let counters = process.counters();
     assert!(counters.contains("\ntortalk_relay_envelopes_waiting 3\n"), "{counters}");
 
-    // A copy of the store that is made now is a whole one.
+    // A backup taken while the relay runs is consistent.
     let copy = folder.path().join("copy.sqlite");
     let store = rusqlite::Connection::open(folder.path().join("relay.sqlite")).expect("a store");
     store.execute("VACUUM INTO ?1", [copy.to_str()]).expect("room for it");
@@ -204,7 +204,7 @@ fn mistakes_of_the_operator_are_one_line_each() {
         let line = limits.lines().find(|line| line.starts_with("Max core file size"));
         let mut words = line.expect("a limit").split_whitespace().skip(4);
         let (current, maximum) = (words.next(), words.next());
-        // With 0 a system may write it nevertheless.
+        // With a limit of 0, some systems still write a core dump.
         let expected = if maximum == Some("0") { "0" } else { "1" };
         assert_eq!(current, Some(expected), "a crash would write down its keys");
     }
@@ -260,14 +260,14 @@ async fn sigterm_ends_calls_in_order_and_neither_log_nor_counters_name_anybody()
     }
 }
 
-/// What a depositor and an owner know for sure across all rounds.
+/// State that the depositor and the owner have confirmed across all rounds.
 #[derive(Default)]
 struct Known {
-    /// Named by a receipt that verified.
+    /// Envelopes covered by a verified receipt.
     promised: BTreeSet<EnvelopeId>,
-    /// Fetched, by the sequence under which it came.
+    /// Fetched envelopes, by sequence number.
     fetched: BTreeMap<u64, EnvelopeId>,
-    /// Acknowledged on a stream whose end said that it counts.
+    /// Highest sequence acknowledged on a stream whose end confirmed the acknowledgements.
     settled: u64,
 }
 
@@ -279,7 +279,7 @@ impl Known {
     }
 }
 
-/// Deposits until the relay is gone, and returns what was promised.
+/// Deposits until the relay dies, and returns the envelopes it issued receipts for.
 async fn deposit_until_gone(
     mut client: Client,
     key: RelayKey,
@@ -308,11 +308,11 @@ async fn deposit_until_gone(
     }
 }
 
-/// Fetches and acknowledges until the relay is gone.
+/// Fetches and acknowledges until the relay dies.
 async fn fetch_until_gone(mut stream: PullStream, told: mpsc::UnboundedSender<(u64, EnvelopeId)>) {
     let mut count = 0;
     while let Ok(PullAnswer::Envelope { seq, envelope }) = stream.next().await {
-        // Told first: an owner has it before it acknowledges.
+        // Report first: an owner stores an envelope before acknowledging it.
         told.send((seq, Envelope::id_of(&envelope))).expect("the test listens");
         count += 1;
         if count % 10 == 0 {
@@ -371,10 +371,10 @@ async fn after_kill_9_everything_promised_is_there_and_nothing_settled_comes_aga
     assert!(known.promised.len() > 100, "only {} were promised", known.promised.len());
 }
 
-/// Fetches everything, and closes so that the acknowledgements count.
+/// Fetches everything, then closes the stream so that the acknowledgements are committed.
 async fn settle(mut process: Process, owner: &Owner, known: &mut Known) {
     let mut stream = process.pull(owner).await.expect("opened");
-    // Envelopes come in the order in which they were stored, so this is the last.
+    // Envelopes arrive in storage order, so this one comes last.
     let mut maker = Maker::new(known.promised.len() as u64 + 1_000_000);
     maker.expires_at = now().saturating_add(DAY).ceil_to_hour();
     let marker = maker.envelope(owner.mailbox());

@@ -1,4 +1,4 @@
-//! Fetching, over a socket.
+//! Tests of the pull stream, over a socket.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ async fn leave(test: &TestRelay, owner: &Owner, maker: &mut Maker, count: usize)
     envelopes
 }
 
-/// Sends a proof on a new stream and returns how the relay ends it.
+/// Sends a proof on a new stream and returns the status code the relay ends it with.
 async fn refused(test: &TestRelay, step: impl FnOnce([u8; 32]) -> PullStep) -> Code {
     let mut client = test.client().await;
     let mut stream = PullStream::challenge(&mut client).await.expect("a stream is taken");
@@ -277,7 +277,7 @@ async fn an_unknown_mailbox_looks_like_an_empty_one() {
         opened.push(stream.close().await);
     }
     assert_eq!(opened[0], opened[1]);
-    // The registration was durable: mail is taken without another word.
+    // The registration was durable: deposits are accepted without a new one.
     let folder = test.stop().await;
     let test = TestRelay::with(Options { folder: Some(folder), ..Options::default() }).await;
     leave(&test, &unknown, &mut Maker::new(1), 1).await;

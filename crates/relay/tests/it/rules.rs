@@ -1,4 +1,4 @@
-//! The decisions by themselves.
+//! Unit tests of the relay's rules.
 
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_keys::relay_proof::info::{self as signed_info, InfoClaim};
@@ -87,7 +87,7 @@ fn the_parts_of_a_quota_are_apart() {
     assert_eq!(mailbox.take(Class::Stranger, COST, &QUOTAS), Ok(71));
 }
 
-/// Contacts leave as much as is taken.
+/// Deposits stamped envelopes until the mailbox is full.
 fn fill(mailbox: &mut Mailbox) {
     let taken = (0..1_000).take_while(|_| mailbox.take(Class::Stamped, COST, &QUOTAS).is_ok());
     assert!(taken.count() < 1_000, "there is no end");

@@ -1,4 +1,4 @@
-//! What generic gRPC tools ask a server.
+//! Tests of the standard services that generic gRPC tools query.
 
 use tokio_stream::{StreamExt as _, wrappers::ReceiverStream};
 use tonic::transport::Endpoint;

@@ -1,4 +1,4 @@
-//! What new mailboxes and single addresses may have of a relay's store.
+//! Tests of the storage limits for new mailboxes and for each source address.
 
 use std::path::Path;
 
@@ -17,9 +17,9 @@ use crate::contract::{World, at, on_each, register, sqlite};
 use crate::support::client::{PullStream, Said, SyncStream, deposit};
 use crate::support::{Client, DAY, Maker, Options, Owner, START, TestRelay, Way};
 
-/// Of the smallest envelope, with what a quota adds.
+/// Quota cost of the smallest envelope, including overhead.
 const COST: u64 = 1481 + 256;
-/// Seven stamped envelopes for a mailbox and sixteen for an address, of 128 in all.
+/// Room for 128 envelopes in total: seven stamped ones per mailbox and sixteen per address.
 const QUOTAS: Quotas = Quotas { mailbox_bytes: 8 * COST, total_bytes: 128 * COST, mailboxes: 512 };
 const FULL: Outcome = Outcome::Refused(DepositRefusal::Full);
 const BUSY: Outcome = Outcome::Refused(DepositRefusal::Busy);
@@ -33,7 +33,7 @@ fn circuit(id: u8) -> Origin {
     Origin::from_line(format!("PROXY TCP6 ::{id:x} ::1 1 1\r\n").as_bytes()).expect("a circuit")
 }
 
-/// A store, and who has how much of it.
+/// A store with its per-origin usage.
 struct Shared {
     writer: Box<dyn Writer>,
     shares: Shares,
@@ -56,7 +56,7 @@ impl Shared {
         done
     }
 
-    /// The owner proves the mailbox from there; whether it is registered.
+    /// Proves mailbox ownership from the given origin. Returns true if the mailbox is registered.
     fn come(&mut self, owner: u8, from: Origin) -> bool {
         self.at(|batch, _| {
             let (owner, has_place) = (Owner::new(owner), batch.has_place_for(from));
@@ -68,7 +68,7 @@ impl Shared {
         })
     }
 
-    /// How many more stamped envelopes are taken for a mailbox.
+    /// Fills a mailbox with stamped envelopes and returns how many were accepted.
     fn fill(&mut self, owner: u8) -> usize {
         self.at(|batch, maker| fill(batch, maker, owner))
     }
@@ -101,7 +101,7 @@ fn the_mailboxes_of_one_address_share_an_eighth() {
             assert!((first..first + 5).all(|owner| relay.come(owner, from)));
             let taken: Vec<usize> = (first..first + 5).map(|owner| relay.fill(owner)).collect();
             assert_eq!(taken, [7, 7, 2, 0, 0]);
-            // Strangers see no difference to a mailbox that is not there.
+            // Strangers cannot distinguish it from a nonexistent mailbox.
             let said = relay.at(|batch, maker| {
                 let mut say = |owner| batch.deposit(&maker.unstamped(&Owner::new(owner)));
                 let said = [say(first + 4), say(99)].map(|said| said.expect("no fault"));
@@ -177,7 +177,7 @@ fn those_of_whom_nothing_is_known_leave_a_quarter() {
         let mut relay = Shared::new(world, quotas);
         assert!((1..4).all(|owner| relay.come(owner, address(owner))));
         assert_eq!(relay.fill(1), 7);
-        // As after a start.
+        // Simulate a restart.
         relay.shares = Shares::default();
         assert_eq!(relay.fill(2), 5);
         assert!(relay.come(3, address(3)));
@@ -198,7 +198,7 @@ fn one_address_does_not_take_all_places_for_mailboxes() {
     });
 }
 
-/// How many more large stamped envelopes are taken for a mailbox.
+/// Fills a mailbox with large stamped envelopes and returns how many were accepted.
 fn fill_with_large(writer: &mut dyn Writer, maker: &mut Maker, now: UnixMillis) -> usize {
     let owner = Owner::new(1);
     at(writer, now, |batch| {
@@ -262,7 +262,7 @@ fn mailboxes_from_before_ages_were_written_down_have_their_whole_quota() {
     assert_eq!(fill_with_large(&mut *world.writer(), &mut maker, START), 438);
 }
 
-/// Registers mailboxes and leaves large envelopes in them, more than there is room for.
+/// Registers mailboxes and deposits more large envelopes than there is room for.
 async fn leave_all(test: &TestRelay, client: &mut Client, owners: std::ops::Range<u8>) {
     const EACH: usize = 14;
     let mut maker = Maker::new(owners.start.into());

@@ -1,4 +1,4 @@
-//! Envelopes, owners, stores and relays for the tests.
+//! Test fixtures: envelopes, mailbox owners, stores and relays.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -34,14 +34,14 @@ pub(crate) mod disk;
 
 pub(crate) type Client = RelayServiceClient<Channel>;
 
-/// The time that most tests begin with.
+/// Start time of most tests.
 pub(crate) const START: UnixMillis = UnixMillis(1_800_000_000_000);
 pub(crate) const HOUR: Duration = Duration::from_secs(3600);
 pub(crate) const DAY: Duration = Duration::from_secs(24 * 3600);
-/// Long enough for a slow machine; a test that waits so long has failed.
+/// Test timeout, long enough for a slow host.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
-/// An owner of a mailbox.
+/// A mailbox owner.
 pub(crate) struct Owner {
     pub(crate) secret: MailboxSecret,
     pub(crate) deposit_key: [u8; 32],
@@ -61,7 +61,7 @@ impl Owner {
     }
 }
 
-/// Distinct envelopes of the smallest size.
+/// Generator of distinct, minimum-size envelopes.
 pub(crate) struct Maker {
     seeded: Seeded,
     pub(crate) expires_at: UnixMillis,
@@ -75,7 +75,7 @@ impl Maker {
         }
     }
 
-    /// An envelope, and the key that purges it.
+    /// Returns an envelope and its purge key.
     pub(crate) fn with_purge_key(&mut self, mailbox: MailboxKey) -> (Envelope, PurgeKey) {
         let key = PurgeKey::from_bytes(self.seeded.bytes());
         (self.purged_by(mailbox, &key, 256), key)
@@ -85,7 +85,7 @@ impl Maker {
         self.with_purge_key(mailbox).0
     }
 
-    /// An envelope whose plaintext has this bucket.
+    /// Returns an envelope with the given plaintext size bucket.
     pub(crate) fn of_bucket(&mut self, mailbox: MailboxKey, bucket: usize) -> Envelope {
         let key = PurgeKey::from_bytes(self.seeded.bytes());
         self.purged_by(mailbox, &key, bucket)
@@ -126,7 +126,7 @@ pub(crate) fn ids(envelopes: &[Envelope]) -> Vec<EnvelopeId> {
     envelopes.iter().map(Envelope::id).collect()
 }
 
-/// A clock that runs like the system's. Time can go by, and the wall clock be set.
+/// A clock that runs in real time, but can be advanced and have its wall time set.
 #[derive(Clone, Default)]
 pub(crate) struct TestClock {
     gone_by: Arc<AtomicU64>,
@@ -139,13 +139,13 @@ impl TestClock {
         self.gone_by.fetch_add(millis, Ordering::SeqCst);
     }
 
-    /// Somebody sets the wall clock.
+    /// Sets the wall clock ahead.
     pub(crate) fn set_ahead(&self, by: Duration) {
         let millis = u64::try_from(by.as_millis()).expect("a duration of tests");
         self.set_ahead.store(millis, Ordering::SeqCst);
     }
 
-    /// Follows a test that has paused the time of its runtime.
+    /// Returns a clock that follows the runtime's time, even if the test has paused it.
     pub(crate) fn clock(&self) -> Clock {
         let (start, clock) = (tokio::time::Instant::now(), self.clone());
         Clock::new(move || {
@@ -162,7 +162,7 @@ impl TestClock {
 pub(crate) struct TestRelay {
     pub(crate) relay: Option<Relay>,
     pub(crate) address: SocketAddr,
-    /// Its port, also where clients come through the onion service.
+    /// Its TCP address, even when clients connect through the onion service.
     pub(crate) port: SocketAddr,
     pub(crate) authority: Authority,
     pub(crate) key: RelayKey,
@@ -173,7 +173,7 @@ pub(crate) struct TestRelay {
     thread: Option<WriterThread>,
 }
 
-/// How a [`TestRelay`] is to be.
+/// Options for a [`TestRelay`].
 #[derive(Default)]
 pub(crate) struct Options {
     pub(crate) folder: Option<Arc<TempDir>>,
@@ -183,17 +183,17 @@ pub(crate) struct Options {
     pub(crate) way: Way,
 }
 
-/// How clients come to a [`TestRelay`].
+/// The route by which clients reach a [`TestRelay`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Way {
     #[default]
     Port,
-    /// Through its onion service, each address of loopback on a circuit of its own.
+    /// Through its onion service, with one circuit per loopback address.
     Onion,
 }
 
 impl Way {
-    /// What holds for strangers holds however they come.
+    /// All routes. The rules for strangers apply on each.
     pub(crate) const ALL: [Self; 2] = [Self::Port, Self::Onion];
 }
 
@@ -219,7 +219,7 @@ impl TestRelay {
         };
         let authority = authority_of(address).expect("a port");
         let mut config = Config::new(vec![authority.clone()]);
-        // Tests call from one address and often.
+        // Tests make many calls from one address.
         config.bounds.calls_per_source.burst = 100_000;
         config.bounds.calls.burst = 100_000;
         config.bounds.mailboxes_per_source.burst = 100_000;
@@ -262,7 +262,7 @@ impl TestRelay {
         self.client_at_from(address, [127, 0, 0, 1].into()).await
     }
 
-    /// One that comes from 127.0.0.`last`, or on that circuit.
+    /// Returns a client that connects from 127.0.0.`last`, or on the matching circuit.
     pub(crate) async fn client_from(&self, last: u8) -> Client {
         self.client_at_from(self.address, [127, 0, 0, last].into()).await
     }
@@ -278,7 +278,7 @@ impl TestRelay {
         self.relay.as_ref().expect("not stopped")
     }
 
-    /// Stops in order, and waits for the writer.
+    /// Shuts down gracefully and waits for the writer.
     pub(crate) async fn stop(mut self) -> Arc<TempDir> {
         drop(self.stop.take());
         (&mut self.server).await.expect("the server ends");

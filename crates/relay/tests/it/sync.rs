@@ -1,4 +1,4 @@
-//! Leaving envelopes, over a socket.
+//! Tests of the deposit stream, over a socket.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ async fn each_envelope_is_answered_under_its_own_id_with_a_receipt() {
     }
     stream.close();
     let (mut said, mut receipts) = (BTreeMap::new(), 0);
-    // `answer` verifies each receipt under the relay's key.
+    // `answer` verifies each receipt against the relay's key.
     while let Some(answer) = stream.answer().await.expect("no error") {
         receipts += usize::from(answer.receipt.is_some());
         for (id, outcome) in said_in(&answer) {
@@ -211,7 +211,7 @@ async fn what_was_answered_is_in_the_file() {
 // req: RLY-25
 #[tokio::test]
 async fn many_streams_at_once_get_all_their_answers() {
-    // As much for one mailbox as it has after a week.
+    // Give a new mailbox the quota it would have after a week.
     let edit: fn(&mut Config) = |config| config.quotas.mailbox_bytes = 128 * 1024 * 1024;
     let test = TestRelay::with(Options { edit: Some(edit), ..Options::default() }).await;
     let owner = Owner::new(1);
@@ -225,7 +225,7 @@ async fn many_streams_at_once_get_all_their_answers() {
             let mut stream = SyncStream::open(&mut client, key).await;
             let envelopes: Vec<Envelope> =
                 (0..700).map(|_| maker.envelope(owner.mailbox())).collect();
-            // More than any window before the first answer is read.
+            // Send more than any window holds before reading the first response.
             for envelope in &envelopes {
                 stream.send(envelope, &owner.stamp(envelope)).await;
             }

@@ -1,5 +1,5 @@
-//! TLS with certificates of test authorities, valid for a hundred years; their
-//! private keys are public and good for nothing else.
+//! TLS tests. The certificates come from test CAs and are valid for a hundred years; their private
+//! keys are public and have no other use.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader};
@@ -16,7 +16,7 @@ use crate::process::{Process, init};
 use crate::support::client::{PullStream, Said, SyncStream};
 use crate::support::{Client, Maker, Options, Owner, PATIENCE, TestRelay};
 
-/// A certificate, its key and who stands for it.
+/// A certificate with its key and issuing CA.
 struct Issued {
     files: TlsFiles,
     authority: &'static str,
@@ -34,7 +34,7 @@ fn renewed() -> Issued {
     Issued { files: TlsFiles { certificate, key }, authority: include_str!("tls/renewed-ca.pem") }
 }
 
-/// A client that trusts one authority; `None` when the relay shows another's certificate.
+/// Connects, trusting a single CA. Returns `None` if the relay presents a certificate from another.
 async fn connect(address: SocketAddr, issued: &Issued) -> Option<Client> {
     let tls = ClientTlsConfig::new()
         .ca_certificate(Certificate::from_pem(issued.authority))
@@ -87,7 +87,7 @@ fn what_is_no_certificate_is_told_apart() {
     assert!(matches!(other, Err(TlsError::Unusable(_))), "{other:?}");
 }
 
-/// Another program renews the files while the relay runs.
+/// An external program renews the certificate files while the relay runs.
 #[tokio::test]
 #[ignore = "slow: a relay looks at its certificate every 10 s"]
 async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_on() {
@@ -114,13 +114,13 @@ async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_o
     let owner = Owner::new(1);
     let mut pull = process.pull_with(&mut before, &owner).await.expect("opened");
 
-    // It finds out by itself.
+    // The relay detects the change without a signal.
     write(&renewed.files);
     says("reloaded the certificate");
     assert!(connect(process.address, &first).await.is_none());
     let mut after = connect(process.address, &renewed).await.expect("a handshake");
 
-    // A broken one changes nothing, and who asks is answered at once.
+    // A broken certificate is ignored, and SIGHUP is handled immediately.
     fs::write(&key, "").expect("our own folder");
     process.signal(Signal::HUP);
     says("keeping the previous one");
@@ -130,7 +130,7 @@ async fn a_renewed_certificate_is_shown_to_new_clients_and_open_connections_go_o
     says("reloaded the certificate");
     assert!(connect(process.address, &first).await.is_some());
 
-    // Whoever was there all the time has noticed nothing.
+    // A connection that stayed open throughout is unaffected.
     let mut maker = Maker::new(1);
     maker.expires_at = crate::process::now().saturating_add(crate::support::DAY).ceil_to_hour();
     let envelope = maker.envelope(owner.mailbox());

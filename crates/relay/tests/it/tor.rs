@@ -1,4 +1,4 @@
-//! `--onion` as people start it, with a real Tor in a Tor network of this machine.
+//! End-to-end tests of `--onion` with real Tor in a local Tor network.
 #![cfg(target_os = "linux")]
 
 use std::collections::BTreeSet;
@@ -28,16 +28,16 @@ use crate::process::{init, now, program, run, text};
 use crate::support::client::{PullStream, Said, SyncStream, proof};
 use crate::support::{Client, DAY, Maker, Owner};
 
-/// Tor in a new network tries again after seconds; a test that waits for so long has failed.
+/// Test timeout. In a new network, Tor takes seconds between retries.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// A process that ends with the test: one that outlives its folder would start a Tor that is
-/// in no network of the tests.
+/// A child process that is killed on drop. One that outlived its directory would start a Tor
+/// outside the test network.
 struct Ours(Child);
 
 impl Drop for Ours {
     fn drop(&mut self) {
-        // It may have ended.
+        // It may have exited already.
         let _ended = self.0.kill();
         let _ended = self.0.wait();
     }
@@ -48,7 +48,7 @@ impl Ours {
         Pid::from_child(&self.0)
     }
 
-    /// What it writes into its log until it ends.
+    /// Reads the process's log until it exits.
     fn log(&mut self) -> String {
         let mut log = String::new();
         self.0.stderr.take().expect("piped").read_to_string(&mut log).expect("UTF-8");
@@ -56,10 +56,10 @@ impl Ours {
     }
 }
 
-/// A relay that has nothing but its onion service.
+/// A relay that is reachable only through its onion service.
 struct Running {
     process: Ours,
-    /// What it prints from now on.
+    /// Its remaining standard output.
     lines: BufReader<ChildStdout>,
     /// `….onion:8443`.
     name: String,
@@ -92,7 +92,7 @@ impl Running {
         Self { process, lines, name, authority, key, started }
     }
 
-    /// Ends it in order. Returns what it wrote into its log.
+    /// Shuts the relay down gracefully and returns its log.
     fn stop(mut self) -> String {
         kill_process(self.process.pid(), Signal::TERM).expect("our own process");
         let log = self.process.log();
@@ -104,7 +104,7 @@ impl Running {
     }
 }
 
-/// A relay's folder whose Tor joins the network of the tests.
+/// Creates a relay directory whose Tor joins the test network.
 fn folder(network: &TorNetwork) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
     init(folder.path());
@@ -113,7 +113,7 @@ fn folder(network: &TorNetwork) -> tempfile::TempDir {
     folder
 }
 
-/// Processes that this one has started, and that have not ended.
+/// Returns the running children of a process.
 fn children_of(parent: Pid) -> Vec<Pid> {
     let processes = fs::read_dir("/proc").expect("Linux").flatten();
     let pids = processes.filter_map(|entry| entry.file_name().to_str()?.parse().ok());
@@ -121,16 +121,16 @@ fn children_of(parent: Pid) -> Vec<Pid> {
     pids.filter(|pid| parent_of(*pid) == Some(parent)).collect()
 }
 
-/// `None` when it has ended, whether or not anybody has asked how.
+/// Returns the parent process, or `None` if the process has exited, reaped or not.
 fn parent_of(pid: Pid) -> Option<Pid> {
     let stat = fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero())).ok()?;
-    // Behind the name, which may hold anything: state, parent.
+    // The name may contain any character; state and parent follow it.
     let mut rest = stat.rsplit_once(") ")?.1.split(' ');
     let is_running = rest.next()? != "Z";
     Pid::from_raw(rest.next()?.parse().ok()?).filter(|_| is_running)
 }
 
-/// TCP ports on which a process listens.
+/// Returns the TCP ports a process listens on.
 fn ports_of(pid: Pid) -> Vec<String> {
     let pid = pid.as_raw_nonzero();
     let open = fs::read_dir(format!("/proc/{pid}/fd")).expect("our own process").flatten();
@@ -145,7 +145,7 @@ fn ports_of(pid: Pid) -> Vec<String> {
     listening.collect()
 }
 
-/// What a node has: a way through Tor to one destination.
+/// A route through Tor to one destination, as a node would use.
 struct Way {
     tor: Tor,
     to: Destination,
@@ -159,11 +159,11 @@ impl Way {
         Self { tor: Tor::start(Options { socks, ..Options::default() }), to }
     }
 
-    /// A client whose connection is on a circuit of its own.
+    /// Returns a client connected on its own circuit.
     async fn client(&self) -> Client {
         let credentials = Credentials::draw();
         let started = Instant::now();
-        // About one in two hundred new circuits fails in such a small network.
+        // About one in 200 new circuits fails in such a small network.
         let mut stream = loop {
             match self.tor.connect(&self.to, &credentials).await {
                 Ok(stream) => break stream,
@@ -175,7 +175,7 @@ impl Way {
         let address = listener.local_addr().expect("bound");
         tokio::spawn(async move {
             let (mut client, _) = listener.accept().await.expect("one connection");
-            // Either end may be gone first.
+            // Either side may disconnect first.
             let _gone = copy_bidirectional(&mut client, &mut stream).await;
         });
         let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("a URI");
@@ -222,7 +222,7 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
     let proof = proof(&owner, relay.key, &relay.authority, pull.challenge);
     pull.send(PullStep::Proof(proof)).await;
     pull.next().await.expect("the proof is good");
-    // One connection is what each address may have here: Tor's clients are not one address.
+    // Each address is limited to one connection here; Tor clients must not count as one address.
     let mut leaving = way.client().await;
     let mut sync = SyncStream::open(&mut leaving, relay.key).await;
     let mut maker = Maker::new(1);
@@ -242,7 +242,7 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
     let kept = fs::read_dir(folder.path()).expect("our own").flatten().map(|entry| entry.path());
     let kept = kept.filter(|path| path.is_file()).map(|path| fs::read(path).expect("our own"));
     for bytes in kept.chain([log.into_bytes()]) {
-        // The network in which Tor has its circuits, as text and as an address.
+        // The prefix of Tor's circuit addresses, as text and as bytes.
         assert!(!holds(&bytes, b"fc00:dead") && !holds(&bytes, b"127.0.0.1"));
         assert!(!holds(&bytes, &[0xfc, 0, 0xde, 0xad, 0xbe, 0xef]));
     }

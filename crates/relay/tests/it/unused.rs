@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::process::{init, program};
 
-/// The warnings that a relay logs until it serves or fails. It finds no Tor to start.
+/// Returns the warnings a relay logs until it serves or fails. No Tor binary is available to it.
 fn warnings(folder: &Path, arguments: &[&str], variables: &[(&str, &str)]) -> Vec<String> {
     let mut command = program();
     command.args(["run", "--data"]).arg(folder).args(arguments);

@@ -4,11 +4,11 @@ use tortalk_testkit::hex;
 
 use super::*;
 
-/// The same by the library alone.
+/// The library's own HPKE for the same suite, used as a reference.
 type Hpke = ModeBase<MLKEM768_X25519_SHA256_CHACHA20>;
 
-/// X25519 points of small order, in their canonical encodings and the two
-/// smallest that are not reduced (RFC 7748 accepts those).
+/// Small-order X25519 points: the canonical encodings and the two smallest unreduced ones (which
+/// RFC 7748 accepts).
 const LOW_ORDER: [&str; 7] = [
     "0000000000000000000000000000000000000000000000000000000000000000",
     "0100000000000000000000000000000000000000000000000000000000000000",
@@ -73,8 +73,8 @@ fn a_low_order_share_is_refused_in_both_directions() {
         let public = SealingPublic::from_bytes(&public).expect("its ML-KEM part is good");
         assert_eq!(seal(&public, b"", b"plaintext", &eseed()), Err(HpkeError));
 
-        // Not only because the ciphertext no longer fits: decapsulation itself
-        // must fail, or a sender could choose half of the shared secret.
+        // A ciphertext mismatch is not enough. Decapsulation itself must fail, or a sender could
+        // choose half of the shared secret.
         let mut enc = sealed[..1120].to_vec();
         enc[1088..].copy_from_slice(&point);
         let enc = xwing::Ciphertext::try_from(&enc[..]).expect("1,120 bytes");

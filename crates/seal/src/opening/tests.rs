@@ -56,8 +56,8 @@ fn text(len: usize) -> SignedMessage {
     written(Body::Text("x".repeat(len)))
 }
 
-/// Everything that a dishonest sender can choose. It seals correctly whatever it
-/// is told to, so that only the check in question can refuse it.
+/// All inputs that a malicious sender controls. They are sealed correctly, so only the check under
+/// test can reject the envelope.
 struct Forge {
     header: EnvelopeHeader,
     purge_key: [u8; 32],
@@ -91,7 +91,7 @@ impl Forge {
         }
     }
 
-    /// Other signed bytes, signed by Alice as they are.
+    /// Uses arbitrary signed bytes with Alice's valid signature.
     fn signing(signed: Vec<u8>) -> Self {
         let signature = *message::sign(&alice(), &signed).as_bytes();
         Self { signed, signature, ..Self::of(&text(5)) }
@@ -119,7 +119,7 @@ impl Forge {
     }
 }
 
-/// Alice's five letters with one field of the signed bytes overwritten.
+/// Returns the signed bytes of Alice's five-letter text with one field overwritten.
 fn with_field(at: usize, value: &[u8]) -> Vec<u8> {
     let mut signed = text(5).bytes().to_vec();
     signed[at..at + value.len()].copy_from_slice(value);
@@ -199,7 +199,7 @@ fn sealing_again_keeps_the_message_and_changes_all_that_is_seen() {
     assert_eq!(a.message_id(), b.message_id());
     assert_eq!(a.message(), b.message());
 
-    // And to another of Bob's keys.
+    // Also when sealed to another of Bob's keys.
     let newer = carols_key();
     let third = seal(&message, &to_bob(&newer), DAY, &mut entropy).expect("good");
     let third = open(&third.envelope, &newer, &bob()).expect("sealed to Bob");
@@ -274,7 +274,7 @@ fn every_field_of_the_header_is_bound() {
         let moved = Envelope::build(&header, good.sealed()).expect("a well-formed envelope");
         assert_eq!(open(&moved, &bobs_key(), &bob()), Err(OpenError::Sealed), "{header:?}");
     }
-    // The two fields that an honest opener looks at before, bound all the same.
+    // The two fields that are checked before decryption are also bound.
     let mut suite = good.header().clone();
     suite.suite = 2;
     let mut key_id = good.header().clone();
@@ -282,7 +282,7 @@ fn every_field_of_the_header_is_bound() {
     for header in [suite, key_id] {
         assert!(crypto::open(&bobs_key(), &info(&header.to_bytes()), good.sealed()).is_err());
     }
-    // An extension of a later version is bound and does no harm.
+    // An extension from a later version is bound and accepted.
     let mut forge = Forge::of(&text(5));
     forge.header.ext = vec![1; 256];
     assert!(forge.opened().is_ok());
@@ -399,21 +399,21 @@ fn a_sender_that_is_no_key_is_refused() {
 // req: SEA-27
 #[test]
 fn nobody_speaks_in_another_name() {
-    // Alice signs, Carol's name stands there.
+    // Signed by Alice, with Carol as the sender.
     let forged = Forge::signing(with_field(34, carol().as_bytes()));
     assert_eq!(forged.opened(), Err(OpenError::Signature));
-    // Alice's name stands there, Carol signs.
+    // Signed by Carol, with Alice as the sender.
     let mut forged = Forge::of(&text(5));
     forged.signature =
         *message::sign(&IdentitySecret::from_seed([3; 32]), text(5).bytes()).as_bytes();
     assert_eq!(forged.opened(), Err(OpenError::Signature));
-    // Alice's signature of other words, and none at all.
+    // Alice's signature over a different text, and no signature at all.
     let mut forged = Forge::of(&text(5));
     forged.signature = *text(6).signature().as_bytes();
     assert_eq!(forged.opened(), Err(OpenError::Signature));
     forged.signature = [0; 64];
     assert_eq!(forged.opened(), Err(OpenError::Signature));
-    // Every byte of what Alice signed.
+    // The signature covers every byte.
     let signed = text(5).bytes().to_vec();
     for at in (66..signed.len()).chain(2..34) {
         let mut forged = Forge::of(&text(5));

@@ -69,7 +69,7 @@ fn the_names_are_those_of_the_formulas() {
     assert!(message.is_named(&id, &message.signed_hash()));
     assert!(!message.is_named(&id, &SignedHash::from_bytes([0; 32])));
 
-    // The same nonce under other words: the id stays, the hash does not.
+    // Same nonce, different text: the id stays the same but the hash changes.
     let other = SignedMessage::sign(&secret(), draft(text("ho"))).expect("a good draft");
     assert_eq!(other.message_id(), id);
     assert_ne!(other.signed_hash(), message.signed_hash());

@@ -1,4 +1,4 @@
-//! The vectors of the body types (spec/vectors/body.json).
+//! Test vectors for body types (spec/vectors/body.json).
 
 use tortalk_model::bytes::Writer;
 use tortalk_seal::{Body, BodyType, ResendRequest};
@@ -65,7 +65,7 @@ fn good(id: &str, req: &[&str], comment: &str, body_type: u16, bytes: &[u8]) -> 
     outcome.output.into_iter().fold(vector, |vector, (name, value)| vector.gives(&name, value))
 }
 
-/// `count` entries that differ, of alternating kinds.
+/// Encodes a receipt with `count` distinct entries of alternating kinds.
 fn receipt(count: u16) -> Vec<u8> {
     (0..count)
         .fold(Writer::new().u16(count), |writer, i| {

@@ -1,7 +1,7 @@
-//! A published vector of exactly our suite.
+//! A published test vector for our exact suite.
 
-/// The suite's vector of draft-ietf-hpke-pq, appendix A.5, encryption 0. It has
-/// an aad, which torTalk never uses.
+/// The suite's vector from draft-ietf-hpke-pq, appendix A.5, encryption 0. It has an AAD, which
+/// torTalk never uses.
 pub(crate) const DRAFT_SEED: &str =
     "b6bfa0299b955e85224df2e468f29eeab377ff3b96d4462b39447a22d32b91be";
 pub(crate) const DRAFT_ENC: &str = "\

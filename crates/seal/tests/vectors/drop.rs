@@ -1,4 +1,4 @@
-//! The vectors of sealed cards in drops (spec/vectors/drop.json).
+//! Test vectors for sealed cards in drops (spec/vectors/drop.json).
 
 use orion::hazardous::aead::xchacha20poly1305::{Nonce, SecretKey, XChaCha20Poly1305};
 use tortalk_keys::card::{
@@ -26,7 +26,7 @@ fn drop() {
     check("drop.json", ABOUT, vectors(), run);
 }
 
-/// What the crate makes is what the vectors' own construction makes.
+/// The crate's output matches the vectors' independent construction.
 #[test]
 fn sealing_is_what_the_vectors_say() {
     for entries in 1..=4 {
@@ -69,15 +69,15 @@ fn mailbox() -> MailboxSecret {
     MailboxSecret::from_seed([0x22; 32])
 }
 
-/// A card to be made.
+/// Parameters of a test card.
 #[derive(Clone, Copy)]
 struct Drafted {
     signer: [u8; 32],
     kind: CardKind,
     seq: u64,
-    /// How many sealing keys.
+    /// Number of sealing keys.
     entries: u8,
-    /// How many bytes of extension.
+    /// Number of extension bytes.
     ext: usize,
 }
 
@@ -120,7 +120,7 @@ fn card(drafted: Drafted) -> Card {
     Card::sign(draft, &identity, &mailboxes[..shown]).expect("a good card")
 }
 
-/// A blob with every part in reach.
+/// A blob whose parts can be set individually.
 #[derive(Clone)]
 struct Blob {
     layout: u8,

@@ -1,5 +1,5 @@
-//! Sealing by orion's HPKE and byte concatenation alone, without the crate's own
-//! code: whoever sealed these envelopes does what the crate would never do.
+//! Sealing with only orion's HPKE and byte concatenation, independent of this crate. Builds
+//! envelopes that the crate would never produce.
 
 use orion::KP;
 use orion::hazardous::hpke::{MLKEM768_X25519_SHA256_CHACHA20, ModeBase};
@@ -46,7 +46,7 @@ pub(crate) fn hpke_seal(
     (enc.as_ref().to_vec(), ciphertext)
 }
 
-/// The signed bytes of a message of Alice's to Bob, every field in reach.
+/// The signed bytes of a message from Alice to Bob, with every field settable.
 pub(crate) struct Signed {
     pub(crate) layout: u8,
     pub(crate) audience_kind: u8,
@@ -92,13 +92,13 @@ impl Signed {
             .into_vec()
     }
 
-    /// Sealed to Bob with Alice's signature over whatever the fields say.
+    /// Signs the fields as Alice, valid or not, and seals them to Bob.
     pub(crate) fn sealed(&self) -> Forge {
         Forge::of(self.bytes())
     }
 }
 
-/// A sealing that does what it is told.
+/// A sealer that applies no validation.
 pub(crate) struct Forge {
     pub(crate) header: EnvelopeHeader,
     pub(crate) purge_key: [u8; 32],

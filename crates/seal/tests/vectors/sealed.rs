@@ -1,4 +1,4 @@
-//! The vectors of seal (spec/vectors/sealed.json).
+//! Test vectors for sealing (spec/vectors/sealed.json).
 
 use orion::KP;
 use orion::hazardous::kem::xwing;
@@ -33,9 +33,9 @@ const ABOUT: &str = "op `hpke-seal`: encapsulate to the key of `recipient_seed` 
     whose identity is `me`, opens `envelope`. op `key`: bytes become a sealing key. Seeds of \
     identities are Ed25519 secret keys of RFC 8032.";
 
-/// From 1,024; the two smaller ones have vectors of their own.
+/// Buckets from 1,024 up. The two smaller ones have their own vectors.
 const BUCKETS: [u64; 7] = [1024, 2048, 4096, 8192, 16_384, 32_768, 65_536];
-/// What op `seal-long` gives; the rest would be long too.
+/// The outputs of op `seal-long`. The others would be too long.
 const LONG_OUTPUT: [&str; 4] = ["enc", "message_id", "signed_hash", "envelope_id"];
 
 #[test]
@@ -95,7 +95,7 @@ fn run_hpke_open(vector: &Vector) -> Outcome {
     }
 }
 
-/// Hands out given bytes as if they were random.
+/// Entropy source that returns fixed bytes.
 struct Given(Vec<u8>);
 
 impl Entropy for Given {
@@ -206,7 +206,7 @@ fn open_vector(
         .hex("me", identity(BOB).as_bytes())
 }
 
-/// Sets what the runner computes as what every other implementation must.
+/// Records the runner's output as the vector's expected output.
 fn with_output(vector: Vector, outcome: Outcome) -> Vector {
     assert_eq!(outcome.verdict, Verdict::Ok, "{}", vector.id);
     outcome.output.into_iter().fold(vector, |vector, (name, value)| vector.gives(&name, value))
@@ -315,7 +315,7 @@ fn draft_input(vector: Vector, signed: &Signed) -> Vector {
         .hex("eseed", ESEED)
 }
 
-/// A text that fills each of the larger buckets.
+/// Returns vectors with a text that fills each of the larger buckets.
 fn long_vectors() -> Vec<Vector> {
     let long = |bucket: u64| {
         let id = format!("seal-bucket-{bucket}");
@@ -375,7 +375,7 @@ fn opened_vectors() -> Vec<Vector> {
             "The shortest text that needs this bucket.",
         )
     };
-    // The larger ones are among the vectors of `seal-long`: these would be too long.
+    // The larger buckets would be too long here; `seal-long` covers them.
     let mut vectors: Vec<Vector> = BUCKETS.into_iter().take(3).map(of_bucket).collect();
     vectors.extend([
         Signed::text().sealed().opens("open-text", &["SEA-18"], "Five letters from Alice to Bob."),
@@ -679,8 +679,8 @@ fn signed_vectors() -> Vec<Vector> {
         .collect()
 }
 
-/// The same signature with the group's order added to `S`: valid by the
-/// equation, refused by the strict rules.
+/// Adds the group order to `S`. The result satisfies the verification equation but fails the strict
+/// rules.
 fn with_order_added(mut signature: [u8; 64]) -> [u8; 64] {
     let order = hex::decode("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010");
     let mut carry = 0;

@@ -12,7 +12,8 @@ use crate::document::section_spans;
 /// The current template, and an earlier wording of it that existing profiles still contain.
 const TEMPLATES: [&str; 2] = [TEMPLATE, include_str!("earlier_template.toml")];
 
-/// The text with a value in place of the line that showed its key; `None` without such a line.
+/// Returns the text with a key's example line replaced by the value, or `None` if there is no such
+/// line.
 pub(super) fn filled_in(
     old: &str,
     table: &DeTable<'_>,
@@ -43,7 +44,7 @@ pub(super) fn filled_in(
     None
 }
 
-/// The line that showed a key, where this comment is its own.
+/// Returns a key's example line if `said` is that line's comment.
 pub(super) fn with_comment(section: &str, key: &str, said: &str) -> Option<&'static str> {
     examples(section, key).find(|example| comment(example).is_some_and(|own| own.trim() == said))
 }
@@ -63,7 +64,7 @@ fn example(template: &'static str, section: &str, key: &str) -> Option<&'static 
     lines.into_iter().find(shows)
 }
 
-/// What stands behind the value of an example, spaces included.
+/// Returns the text after an example's value, including spaces.
 fn comment(example: &'static str) -> Option<&'static str> {
     let line = example.strip_prefix("# ")?;
     let table = DeTable::parse(line).ok()?;

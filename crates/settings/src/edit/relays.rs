@@ -1,22 +1,22 @@
-//! Changing the relays in the file.
+//! Edits the relay entries.
 
 use super::{SetError, Value, line_end, line_ending, line_start, without_value, write_value};
 use crate::document::{array, entry, shown, table};
 use crate::relays::{LIST, SECTION, key_text};
 use crate::{HostPort, Relay, RelayUrl, Settings, SettingsError};
 
-/// The text with a relay's key added.
+/// Returns the text with a relay's key added.
 pub(super) fn with_key(old: &str, url: &RelayUrl, key: &[u8; 32]) -> Result<String, SetError> {
     with_own(old, url, "key", &key_text(key), |relay| relay.key = Some(*key))
 }
 
-/// The text with the onion service of a relay added, or changed.
+/// Returns the text with a relay's onion address added or changed.
 pub(super) fn with_onion(old: &str, url: &RelayUrl, onion: &HostPort) -> Result<String, SetError> {
     with_own(old, url, "onion", &onion.to_string(), |relay| relay.onion = Some(onion.clone()))
 }
 
-/// The text with something that this program has found out about a relay; `note` says what
-/// it means.
+/// Returns the text with a learned value stored in a relay's entry. `note` applies the same change
+/// to the expected settings.
 fn with_own(
     old: &str,
     url: &RelayUrl,
@@ -31,7 +31,7 @@ fn with_own(
     let at = wanted.relays.iter().position(|relay| relay.url == *url);
     let new = match at {
         None => {
-            // Somebody has taken it out meanwhile: it is not to come back.
+            // The relay was removed in the meantime and must not be re-added.
             if server_url(&wanted).as_ref() != Some(url) {
                 return Err(no_such(&url.to_string()));
             }
@@ -61,7 +61,7 @@ fn with_own(
     exactly(new, &wanted, name)
 }
 
-/// The text with one more relay.
+/// Returns the text with a relay appended.
 pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
     let mut lines = vec![format!("url = {}", write_value(&Value::Text(url.to_owned())))];
@@ -69,7 +69,7 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
         lines.push("insecure = true".to_owned());
     }
     let new = with_section(old, &lines);
-    // A mistake in the address is the caller's, with its own line.
+    // An invalid address is the caller's error and is reported as such.
     let found = Settings::parse(&new).map_err(|error| match error {
         SettingsError::Syntax { .. } => form("url"),
         other => SetError::Settings(other),
@@ -78,7 +78,7 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
     if found == wanted { Ok(new) } else { Err(form("url")) }
 }
 
-/// The text without a relay, in the list as in `[server]`.
+/// Returns the text with a relay removed from both the list and `[server]`.
 pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
     let url: RelayUrl = url.parse().map_err(|_| no_such(url))?;
@@ -99,8 +99,8 @@ pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
     exactly(new, &wanted, "url")
 }
 
-/// The text without the lines of one relay, from its header to its last value, and
-/// without the blank line that set it apart.
+/// Returns the text without one relay's lines, from its header to its last value, and without its
+/// separating blank line.
 fn without_entry(old: &str, index: usize) -> Result<String, SetError> {
     let table = table(old)?;
     let header = array(&table, LIST).and_then(|entries| entries.get(index));
@@ -120,7 +120,7 @@ fn without_entry(old: &str, index: usize) -> Result<String, SetError> {
     Ok(format!("{}{rest}", &old[..start]))
 }
 
-/// The text with one more entry of the list at its end.
+/// Returns the text with a list entry appended.
 fn with_section(old: &str, lines: &[String]) -> String {
     let ending = line_ending(old);
     let gap = match old {
@@ -132,7 +132,7 @@ fn with_section(old: &str, lines: &[String]) -> String {
     format!("{old}{gap}[[{LIST}]]{ending}{lines}")
 }
 
-/// The new text, if it means what was wanted and nothing else.
+/// Returns the new text if it parses to exactly the expected settings.
 fn exactly(new: String, wanted: &Settings, key: &str) -> Result<String, SetError> {
     if Settings::parse(&new).is_ok_and(|found| found == *wanted) { Ok(new) } else { Err(form(key)) }
 }

@@ -1,5 +1,4 @@
-//! Adds a trusted network and takes one out, each where it stands: people write beside
-//! them whose they are.
+//! Adds and removes trusted networks in place, preserving the comments with which users label them.
 
 use super::{
     SetError, Value, line_end, line_ending, line_start, only_change, with_value, without_value,
@@ -11,7 +10,7 @@ use crate::{Settings, TrustedNetwork};
 const SECTION: &str = "network";
 const KEY: &str = "trusted";
 
-/// The text with the network in the list, or without it.
+/// Returns the text with the network added to or removed from the list.
 pub(super) fn with_network(
     old: &str,
     network: &TrustedNetwork,
@@ -38,7 +37,7 @@ pub(super) fn with_network(
         Some(new) => new,
         None => with_value(old, SECTION, KEY, &list)?,
     };
-    // It may have stood there twice.
+    // It may have been listed twice.
     if trusted { Ok(new) } else { with_network(&new, network, trusted) }
 }
 
@@ -46,14 +45,14 @@ fn written(network: &TrustedNetwork) -> String {
     write_value(&Value::Text(network.to_string()))
 }
 
-/// Whether nothing else has changed than the list, and that to this.
+/// Returns true if the only change is that the list now has this value.
 fn means(old: &str, new: &str, list: &Value) -> bool {
     let (Ok(before), Ok(after)) = (table(old), table(new)) else { return false };
     Settings::parse(new).is_ok()
         && only_change(&before, &after, SECTION, KEY, Some(&write_value(list)))
 }
 
-/// `None` where there is no list yet.
+/// Appends an entry. Returns `None` if there is no list yet.
 fn with_one_more(old: &str, entry: &str) -> Option<String> {
     let table = table(old).ok()?;
     let list = find(&table, SECTION, KEY)?;
@@ -63,7 +62,7 @@ fn with_one_more(old: &str, entry: &str) -> Option<String> {
     if list.span().end <= end {
         return Some(format!("{before}, {entry}{after}"));
     }
-    // One in a line: the new one has its own.
+    // The list has one entry per line, so add a line.
     let (rest, below) = after.split_at(end - last.end);
     let comma = if rest.trim_start().starts_with(',') { "" } else { "," };
     let line = &old[line_start(old, last.start)..last.start];

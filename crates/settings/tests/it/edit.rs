@@ -1,11 +1,11 @@
-//! Changing one value and nothing else.
+//! Edits change one value and nothing else.
 
 use tortalk_settings::{
     Change, HostPort, SetError, Settings, SettingsError, TEMPLATE, TrustedNetwork, Value,
     keep_onion, pin_relay, set,
 };
 
-/// Sets in a file with this text and gives the text afterwards.
+/// Sets a value in a file with this text and returns the new text.
 fn after(text: &str, section: &str, key: &str, value: &Value) -> Result<String, SetError> {
     let (section, key, value) = (section.to_owned(), key.to_owned(), value.clone());
     changed(text, &Change::Set { section, key, value })
@@ -23,7 +23,7 @@ fn without_relay(text: &str, url: &str) -> Result<String, SetError> {
     changed(text, &Change::RemoveRelay { url: url.to_owned() })
 }
 
-/// The text of a file after a change of it.
+/// Applies a change to a file with this text and returns the new text.
 fn changed(text: &str, change: &Change) -> Result<String, SetError> {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("settings.toml");
@@ -140,7 +140,7 @@ fn the_template_takes_every_value() {
     assert_eq!(settings.network.interfaces, Some(vec!["wlan0".into(), "a \"b\"".into()]));
     assert!(settings.server.safety_mode);
     assert_eq!(settings.user.username.as_deref(), Some("O'Neil \"Q\" \\ #1"));
-    // Each stands where the template shows it, and keeps what is said of it there.
+    // Each value replaces its example line in the template and keeps the comment.
     let set = ["# interfaces =", "# safety_mode =", "# url =", "# username =", "# path ="];
     let mut left = set.to_vec();
     for (line, now) in TEMPLATE.lines().zip(text.lines()) {
@@ -155,7 +155,7 @@ fn the_template_takes_every_value() {
         }
     }
     assert_eq!((left.len(), text.lines().count()), (0, TEMPLATE.lines().count()));
-    // What somebody has written is theirs.
+    // Lines written by the user are left alone.
     let own = "[network]\n# tcp_port = 45454  # mine\n";
     let now = after(own, "network", "tcp_port", &Value::Number(5001)).unwrap();
     assert_eq!(now, "[network]\ntcp_port = 5001\n# tcp_port = 45454  # mine\n");
@@ -209,7 +209,7 @@ fn a_trusted_network_comes_and_goes_where_others_stand() {
         assert_eq!(changed(&without, &Change::Trust(network(home))).as_ref(), Ok(&with));
         assert_eq!(changed(&with, &Change::Trust(network(home))).as_ref(), Ok(&with));
         let again = changed(&with, &Change::Distrust(network(home))).unwrap();
-        // A section that was made for it stays.
+        // A section that was created for it stays.
         let rest = if without.is_empty() { "[network]\n" } else { &without };
         assert_eq!(again, rest);
         assert_eq!(changed(&again, &Change::Distrust(network(home))).as_ref(), Ok(&again));
@@ -334,8 +334,7 @@ fn a_missing_file_is_not_made() {
     assert!(!file.exists());
 }
 
-/// A disk on which nothing can be written; as a mount, since root passes over
-/// permission bits.
+/// Uses a read-only mount, because root ignores permission bits.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_disk_that_cannot_be_written_keeps_the_file() {
@@ -357,7 +356,7 @@ fn a_disk_that_cannot_be_written_keeps_the_file() {
     let _full = std::fs::write(&ballast, vec![1; 128 * 1024]);
     let full = set(&file, "user", "username", &name("Bob"));
     let names = std::fs::read_dir(dir.path()).unwrap().count();
-    // Refused while a program that another test is starting holds our files.
+    // The remount fails while a process being spawned by another test holds our descriptors.
     let remounted = (0..1000).any(|_| run("mount", &["-o", "remount,ro", at]));
     let read_only = set(&file, "user", "username", &name("Bob"));
     let text = std::fs::read_to_string(&file);
@@ -395,11 +394,11 @@ fn a_key_is_pinned_beside_its_relay() {
     let (old, new) = (format!("key = '{}'", "0".repeat(64)), format!("key = \"{hex}\""));
     let with_key = format!("[[relays]]\n{old} # old\nurl = 'https://a:1'\n");
     assert_eq!(pinned(&with_key, "https://a:1"), Ok(with_key.replace(&old, &new)));
-    // One that stands in [server], or nowhere any more.
+    // A relay that is only in [server], or has been removed.
     let server = "[server]\nurl = \"http://127.0.0.1:7\"\n";
     let added = format!("{server}\n[[relays]]\nurl = \"http://127.0.0.1:7\"\n{new}\n");
     assert_eq!(pinned(server, "http://127.0.0.1:7"), Ok(added));
-    // A form that cannot be edited in one place is left alone.
+    // Syntax that cannot be edited in place is left alone.
     let inline = "relays = [{ url = \"https://a:1\" }]\n";
     assert!(matches!(pinned(inline, "https://a:1"), Err(SetError::Form { .. })));
 }
@@ -463,7 +462,7 @@ fn a_value_goes_with_its_line_and_leaves_its_comment() {
         ("[network]\r\ntcp_port = 5000  \r\n\r\n[user]\r\n", "[network]\r\n\r\n[user]\r\n"),
         ("[network]\n\ttcp_port = 5000 # why\n", "[network]\n# why\n"),
         ("network.tcp_port = 5000\nnetwork.mdns = true\n", "network.mdns = true\n"),
-        // Nothing was there.
+        // The key was not set.
         ("[network]\n# tcp_port = 5000\n", "[network]\n# tcp_port = 5000\n"),
         ("", ""),
     ] {
@@ -471,7 +470,7 @@ fn a_value_goes_with_its_line_and_leaves_its_comment() {
     }
     let list = "[network]\npeers = [ # two\n \"a:1\",\n \"b:1\"\n]\nmdns = true\n";
     assert_eq!(reset(list, "network", "peers").as_deref(), Ok("[network]\nmdns = true\n"));
-    // What was set and is set no more has left nothing.
+    // Setting and resetting leaves no trace.
     let set = after(TEMPLATE, "network", "tcp_port", &Value::Number(5000)).unwrap();
     assert_eq!(reset(&set, "network", "tcp_port").as_deref(), Ok(TEMPLATE));
 }

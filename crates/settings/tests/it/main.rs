@@ -1,4 +1,4 @@
-//! Tests of what the file may say and of what is said about it.
+//! Tests of accepted settings and of error messages.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod edit;

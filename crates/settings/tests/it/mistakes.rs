@@ -1,8 +1,8 @@
-//! Every mistake and the exact line about it.
+//! Every error and its exact message.
 
 use tortalk_settings::Settings;
 
-/// The file and the line that is printed for it.
+/// File contents and the expected message.
 const TABLE: &[(&str, &str)] = &[
     // Names.
     (
@@ -87,7 +87,7 @@ const TABLE: &[(&str, &str)] = &[
          url=\"https://c\"\n[[relays]]\nurl=\"https://d\"\n[[relays]]\nurl=\"https://e\"",
         "settings.toml line 9: more than 4 relays; remove some",
     ),
-    // The one of [server] is the first of them.
+    // The relay in [server] counts as the first.
     (
         "[server]\nurl=\"https://s\"\n[[relays]]\nurl=\"https://a\"\n[[relays]]\n\
          url=\"https://b\"\n[[relays]]\nurl=\"https://c\"\n[[relays]]\nurl=\"https://d\"",

@@ -1,4 +1,4 @@
-//! Whatever the file contains: a value or one line, never a panic.
+//! Any file contents give a value or a one-line error, never a panic.
 
 use proptest::prelude::*;
 use tortalk_settings::{HostPort, Settings, TEMPLATE, Value, set};
@@ -15,7 +15,7 @@ fn judge(text: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Words of the format and of ours, in any order.
+/// Generates TOML tokens and our key names in any order.
 fn shuffled() -> impl Strategy<Value = String> {
     let words = [
         "[network]",

@@ -1,4 +1,4 @@
-//! What the file may say.
+//! Accepted file contents.
 
 use std::path::Path;
 
@@ -32,7 +32,7 @@ fn every_line_of_the_template_can_be_switched_on() {
     assert_eq!(settings.network.tcp_port, Some(45_454));
     assert_eq!(settings.network.interfaces, Some(vec!["wlan0".into(), "lo".into()]));
     assert_eq!(settings.user.username.as_deref(), Some("Alice"));
-    // What is no example is the default.
+    // Apart from the example values, the template shows the defaults.
     let mut settings = settings;
     settings.network.tcp_port = None;
     settings.network.interfaces = None;
@@ -229,7 +229,7 @@ insecure = true
     assert_eq!(all[0], Relay { url, key: None, insecure: false, onion: None });
     let onion = listed[0].onion.clone().unwrap();
     assert_eq!((onion.host.len(), onion.port), (62, 80));
-    // The same relay in both places is one, with the key of the list.
+    // The same relay in both places counts once, with the list's key.
     let text = "[server]\nurl = \"http://[::1]:7\"\n[[relays]]\nurl = \"http://[::1]:7\"\n";
     assert_eq!(Settings::parse(text).unwrap().all_relays().len(), 1);
 }

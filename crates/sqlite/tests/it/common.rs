@@ -1,14 +1,14 @@
-//! What the tests of this crate share: a schema and a way to fill it.
+//! Shared test helpers: a schema and functions to fill it.
 
 use std::path::Path;
 
 use rusqlite::Connection;
 use tortalk_sqlite::{Erasure, Migration, Schema};
 
-/// The mark of the test schema.
+/// The application id of the test schema.
 pub(crate) const MARK: u32 = 0x7465_7374;
 
-/// Two notes tables in two steps.
+/// A schema with two note tables, in two migrations.
 pub(crate) const SCHEMA: Schema = Schema::new(
     "profile",
     MARK,
@@ -25,7 +25,7 @@ pub(crate) const SCHEMA: Schema = Schema::new(
     ],
 );
 
-/// The first step alone: what an older program knows.
+/// Only the first migration, as known to an older version.
 pub(crate) const OLD: Schema = Schema::new(
     "profile",
     MARK,
@@ -46,12 +46,12 @@ pub(crate) fn insert(connection: &Connection, bytes: u32) -> rusqlite::Result<()
         .map(|_| ())
 }
 
-/// The number of notes.
+/// Returns the number of notes.
 pub(crate) fn count(connection: &Connection) -> i64 {
     connection.query_row("SELECT count(*) FROM note", [], |row| row.get(0)).unwrap()
 }
 
-/// Every byte of every file below a folder, by name.
+/// Returns the name and contents of every file in a directory.
 pub(crate) fn snapshot(dir: &Path) -> Vec<(String, Vec<u8>)> {
     let mut files: Vec<_> = std::fs::read_dir(dir)
         .unwrap()

@@ -1,4 +1,4 @@
-//! Bytes that flip and files that end early: reported, never a panic.
+//! Flipped bytes and truncated files are reported and never cause a panic.
 
 use crate::common::{SCHEMA, insert};
 use proptest::prelude::*;
@@ -7,7 +7,7 @@ use tortalk_sqlite::{OpenError, StoreFault, check, open};
 
 const PAGE: usize = 4096;
 
-/// A database of about 40 pages as one file, without a log.
+/// Returns a database of about 40 pages as a single file, without a WAL.
 fn sample() -> Vec<u8> {
     let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
@@ -21,7 +21,7 @@ fn sample() -> Vec<u8> {
     std::fs::read(path).unwrap()
 }
 
-/// Reads and writes everything that the schema has.
+/// Reads and writes every table in the schema.
 fn work(connection: &Connection) -> rusqlite::Result<()> {
     let mut rows = connection.prepare("SELECT id, body, tag FROM note ORDER BY tag")?;
     let mut rows = rows.query([])?;
@@ -33,7 +33,7 @@ fn work(connection: &Connection) -> rusqlite::Result<()> {
     connection.execute("DELETE FROM note WHERE id % 3 = 0", []).map(|_| ())
 }
 
-/// What opening and using these bytes gives: `None` when nothing was noticed.
+/// Opens and uses a database with these bytes. Returns `None` if no error was detected.
 fn outcome(bytes: &[u8]) -> Option<StoreFault> {
     let dir = tortalk_testkit::folder_in_memory();
     let path = dir.path().join("a.sqlite");
@@ -41,9 +41,9 @@ fn outcome(bytes: &[u8]) -> Option<StoreFault> {
     match open(&path, &SCHEMA) {
         Ok(connection) => work(&connection).err().map(StoreFault::from),
         Err(OpenError::Fault { fault, .. }) => Some(fault),
-        // A flip in the header can make it another's or a later one.
+        // A flip in the header can make the file look foreign or newer.
         Err(OpenError::Foreign { .. } | OpenError::Newer { .. }) => Some(StoreFault::Damaged),
-        // One in the text of the schema can make a migration fail.
+        // A flip in the schema text can make a migration fail.
         Err(OpenError::Migration { .. }) => Some(StoreFault::Damaged),
         Err(other) => panic!("{other:?}"),
     }
@@ -104,7 +104,7 @@ fn the_whole_check_finds_what_the_statements_do_not_touch() {
     let start = usize::try_from(page - 1).unwrap() * PAGE;
     bytes[start + 8..start + 40].fill(0xee);
     std::fs::write(&path, bytes).unwrap();
-    // Opened past the check at opening, as a file over its bound would be.
+    // Bypass the check on open, as for a file above its size limit.
     let connection = Connection::open(&path).unwrap();
     assert_eq!(check(&connection), Err(StoreFault::Damaged));
     drop(connection);

@@ -1,5 +1,5 @@
-//! Full and read-only disks, as mounts: root passes over permission bits. Where
-//! mounting is not permitted the tests say so on stderr.
+//! Full and read-only disks. These are real mounts, because root ignores permission bits. If
+//! mounting is not permitted, the tests report that on stderr.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use crate::common::{SCHEMA, count, insert};
 use tortalk_sqlite::{DirLock, LockError, OpenError, Schema, StoreFault, open};
 
-/// A small file system that goes away with this value.
+/// A small file system that is unmounted on drop.
 struct Mount(tempfile::TempDir);
 
 impl Mount {
@@ -26,8 +26,8 @@ impl Mount {
         self.0.path()
     }
 
-    /// It is refused while a file is open for writing, be it by a program that another test is
-    /// starting.
+    /// Remounts, with retries. A remount fails while a file is open for writing, even in a child
+    /// process that another test is spawning.
     fn remount(&self, options: &str) {
         let until = Instant::now() + Duration::from_secs(10);
         while !mount(&["-o", &format!("remount,{options}")], self.path()) {
@@ -38,7 +38,7 @@ impl Mount {
 
 impl Drop for Mount {
     fn drop(&mut self) {
-        // Lazily: a connection of a failed test may still be open.
+        // Unmount lazily, since a failed test's connection may still be open.
         let _gone = Command::new("umount").arg("-l").arg(self.path()).status();
     }
 }
@@ -52,7 +52,7 @@ fn mount(arguments: &[&str], dir: &Path) -> bool {
         .is_ok_and(|status| status.success())
 }
 
-/// Takes all space that is left, in steps down to one byte.
+/// Fills the remaining space, in decreasing steps down to one byte.
 fn fill(path: &Path) {
     use std::io::Write as _;
     let mut file = std::fs::File::create(path).unwrap();
@@ -61,8 +61,8 @@ fn fill(path: &Path) {
     }
 }
 
-/// Gives the room of a file back. Removing it would not at once: a program that another test is
-/// starting holds all open files of this process for a moment.
+/// Frees a file's space by truncating it. Removal may be delayed, because a child process that
+/// another test is spawning briefly holds all our open files.
 fn free(path: &Path) {
     std::fs::write(path, []).unwrap();
 }
@@ -92,7 +92,7 @@ fn a_full_disk_is_reported_and_loses_nothing() {
     assert_eq!(count(&open(&path, &SCHEMA).unwrap()), stored + 1);
 }
 
-/// A folder with a quota, on a disk that has room.
+/// Returns a directory with a quota, on a disk that has free space.
 fn with_quota(test: &str) -> Option<(Mount, PathBuf)> {
     let runs = |program: &str, arguments: &[&str]| {
         let mut command = Command::new(program);
@@ -144,7 +144,7 @@ fn nothing_is_made_on_a_full_disk() {
     let path = disk.path().join("a.sqlite");
     let error = open(&path, &SCHEMA).unwrap_err();
     assert_eq!(error, OpenError::Fault { path, fault: StoreFault::Full });
-    // The lock needs no space, so that a full profile can still be looked at.
+    // The lock needs no space, so a profile on a full disk can still be read.
     drop(DirLock::acquire(disk.path()).unwrap());
 }
 
@@ -152,7 +152,8 @@ fn nothing_is_made_on_a_full_disk() {
 fn a_sound_profile_on_a_full_disk_says_full_and_stays() {
     let Some(disk) = Mount::new("full disk at opening", "size=1m") else { return };
     let path = disk.path().join("a.sqlite");
-    // Made elsewhere: the room of its log might come back after the disk was filled (see `free`).
+    // Create it elsewhere, since its WAL's space might be freed only after the disk was filled (see
+    // `free`).
     let elsewhere = tempfile::tempdir().unwrap();
     let made = elsewhere.path().join("a.sqlite");
     insert(&open(&made, &SCHEMA).unwrap(), 10_000).unwrap();
@@ -203,8 +204,8 @@ fn a_read_only_disk_is_reported() {
 
 #[test]
 fn a_disk_that_becomes_read_only_is_reported() {
-    // A remount is refused while a file is open for writing; a second, bound
-    // view of the same disk can be read-only.
+    // A remount fails while a file is open for writing, but a bind mount of the same disk can be
+    // read-only.
     let Some(disk) = Mount::new("disk that becomes read-only", "size=1m") else { return };
     let path = disk.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
@@ -219,7 +220,7 @@ fn a_disk_that_becomes_read_only_is_reported() {
         open(&seen, &SCHEMA).unwrap_err(),
         OpenError::Fault { path: seen, fault: StoreFault::ReadOnly }
     );
-    // Who holds it goes on.
+    // The existing connection keeps working.
     insert(&connection, 100).unwrap();
     assert_eq!(count(&connection), 2);
 }

@@ -1,4 +1,4 @@
-//! One process per folder, also after kill -9.
+//! One process per directory, even after kill -9.
 
 use std::io::{BufRead as _, BufReader};
 use std::process::{Command, Stdio};
@@ -7,13 +7,13 @@ use tortalk_sqlite::{DirLock, LOCK_FILE, LockError};
 
 const CHILD_DIR: &str = "TORTALK_TEST_LOCK_DIR";
 
-/// Not a test of its own: the process that holds the lock in the test below.
+/// Not a real test: the child process that holds the lock in the test below.
 #[test]
 fn hold_in_a_child() {
     let Some(dir) = std::env::var_os(CHILD_DIR) else { return };
     let _lock = DirLock::acquire(dir.as_ref()).unwrap();
     println!("held");
-    // Ends when the parent kills this process or goes away itself.
+    // Blocks until the parent kills this process or exits.
     let mut line = String::new();
     std::io::stdin().read_line(&mut line).unwrap();
 }

@@ -1,4 +1,4 @@
-//! Making, opening, refusing and bringing up to date.
+//! Creating, opening, rejecting and migrating databases.
 
 use crate::common::{MARK, OLD, SCHEMA, count, insert, snapshot};
 use rusqlite::Connection;
@@ -38,9 +38,9 @@ fn a_connection_keeps_its_promises() {
     ] {
         assert_eq!(pragma(&connection, name), value, "{name}");
     }
-    // A misspelt name in double quotes is no string.
+    // A misspelt double-quoted name is not treated as a string.
     assert!(connection.prepare("SELECT \"tga\" FROM note").is_err());
-    // The schema cannot be written by hand.
+    // The schema table is not writable.
     assert!(connection.execute("DELETE FROM sqlite_schema", []).is_err());
 }
 
@@ -63,7 +63,7 @@ fn rows_outlive_the_connection() {
     let path = dir.path().join("a.sqlite");
     let first = open(&path, &SCHEMA).unwrap();
     insert(&first, 100).unwrap();
-    // A second connection beside it, as another thread would have.
+    // A second concurrent connection, as another thread would have.
     let second = open(&path, &SCHEMA).unwrap();
     insert(&second, 100).unwrap();
     drop((first, second));
@@ -170,9 +170,9 @@ fn a_migration_that_fails_half_way_leaves_the_version_before_it() {
         "CREATE TABLE more (id INTEGER) STRICT;\nINSERT INTO more (di) VALUES (1);",
         // The second statement fails.
         "CREATE TABLE more (id INTEGER) STRICT; INSERT INTO note VALUES ('not a number');",
-        // A row that refers to nothing.
+        // A dangling foreign key.
         "CREATE TABLE more (id INTEGER REFERENCES note (id)) STRICT; INSERT INTO more VALUES (9);",
-        // It must not end the transaction that it stands in.
+        // A migration must not end its enclosing transaction.
         "CREATE TABLE more (id INTEGER) STRICT; ROLLBACK;",
     ];
     for sql in BAD {
@@ -237,7 +237,7 @@ fn a_missing_folder_is_reported() {
 
 const CHILD_FILE: &str = "TORTALK_TEST_OPEN_FILE";
 
-/// Not a test of its own: the process with another umask in the test below.
+/// Not a real test: the child process with a different umask in the test below.
 #[test]
 fn make_in_a_child() {
     let Some(path) = std::env::var_os(CHILD_FILE) else { return };

@@ -1,4 +1,4 @@
-//! What is read of damaged files.
+//! Salvage of damaged files.
 
 use std::fs;
 use std::path::Path;
@@ -56,7 +56,8 @@ impl Sample {
         Self { dir, bytes }
     }
 
-    /// Notes and words that are read after damage, and that nothing was changed.
+    /// Applies `damage`, returns the numbers of notes and words salvaged, and checks that the file
+    /// is unchanged.
     fn saved(&self, damage: impl FnOnce(&mut Vec<u8>)) -> (i64, i64) {
         let path = self.dir.path().join("a.sqlite");
         let mut bytes = self.bytes.clone();
@@ -80,7 +81,7 @@ impl Sample {
         counts
     }
 
-    /// The page at which a table begins.
+    /// Returns a table's root page.
     fn root(&self, table: &str) -> usize {
         let path = self.dir.path().join("a.sqlite");
         fs::write(&path, &self.bytes).unwrap();
@@ -104,7 +105,7 @@ fn all_but_what_is_damaged_is_read() {
     for page in (1..pages).step_by(41) {
         let (notes, words) = sample.saved(|bytes| wipe(bytes, page));
         let roots = [sample.root("note"), sample.root("word")];
-        // One page has some twenty rows. What leads to all of them is another matter.
+        // A leaf page has about twenty rows. Losing a root page loses more.
         if !roots.contains(&page) {
             assert!(notes + words >= 2 * NOTES - 150, "page {page}: {notes} and {words}");
         }
@@ -150,7 +151,7 @@ fn what_was_written_last_is_read_from_the_log() {
     let path = sample.dir.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
     connection.execute("INSERT INTO note (body) VALUES (x'00')", []).unwrap();
-    // As a process leaves it that is killed.
+    // Copy the files as a killed process would leave them.
     let killed = tortalk_testkit::folder_in_memory();
     for (name, bytes) in snapshot(sample.dir.path()) {
         fs::write(killed.path().join(name), bytes).unwrap();

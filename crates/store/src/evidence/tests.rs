@@ -40,7 +40,7 @@ fn receipt() -> Evidence {
     Evidence::Receipt { kind: ReceiptKind::Delivered, at: UnixMillis(2), proof: [3; 2_000].into() }
 }
 
-/// Messages of which each has the whole receipt, as versions before had them.
+/// Creates a store in which each message has the whole receipt inline, as in earlier versions.
 fn before(path: &Path) {
     let mut store = Store::create(path, key(), Box::new(Seeded::new(1))).expect("a store");
     store.begin().expect("a transaction");
@@ -68,7 +68,7 @@ fn receipts_of_versions_before_are_put_together_wherever_that_is_cut_off() {
     let path = dir.path().join("store.sqlite");
     before(&path);
     let mut left = usize::from(MESSAGES);
-    // Each process does one part and ends, whatever it has in memory.
+    // Each process does one batch and exits, losing its in-memory state.
     loop {
         let mut store = Store::open(&path, key(), Box::new(Seeded::new(2))).expect("a store");
         for n in 0..MESSAGES {
@@ -102,7 +102,7 @@ fn proofs_go_after_their_time_and_what_they_showed_stays() {
     };
     store.begin().expect("a transaction");
     for n in 0..MESSAGES {
-        // Every other one has a proof of its own, the others share one.
+        // Every other message has its own proof; the rest share one.
         let evidence = receipt(n, if n % 2 == 0 { vec![n; 100] } else { vec![3; 2_000] });
         let evidence = Write::AddEvidence { message_id: id(n), evidence };
         store.apply(&[text(n), evidence]).expect("messages");

@@ -9,10 +9,10 @@ use super::*;
 const MINUTE: i64 = 60_000;
 const DAY: i64 = 1_440 * MINUTE;
 const YEAR: i64 = 365 * DAY;
-/// When everything begins, by a clock that is right.
+/// Start time of the tests, by a correct clock.
 const BEGIN: i64 = 1_790_000_000_000;
 
-/// A conversation as one of two people sees it.
+/// A conversation as seen by one of its two users.
 #[derive(Default)]
 struct View {
     said: Vec<Said>,
@@ -31,7 +31,7 @@ impl View {
             at
         };
         let at = place(&self.said, true).expect("there is nothing else to know");
-        // Whoever knows the end alone says the same, or that it is not enough.
+        // Any tail of the conversation gives the same position, or reports that it is insufficient.
         for above in 0..=self.said.len() {
             let from_end = place(&self.said[above..], false);
             assert!(from_end.is_none_or(|place| place > 0 && above + place == at), "{above}");
@@ -53,7 +53,7 @@ fn theirs(counter: u64, sent_at: i64, received_at: i64) -> Theirs {
     Theirs { chain_id, counter, sent_at: at(sent_at), received_at: at(received_at) }
 }
 
-/// A receipt by a clock that differs by `offset`, which took a second each way.
+/// Returns a receipt from a clock that is off by `offset`, with one second of latency each way.
 fn receipt(written: i64, offset: i64) -> Receipt {
     Receipt { made_at: at(written + 1_000 + offset), came_at: at(written + 2_000) }
 }
@@ -65,7 +65,7 @@ fn what_comes_late_stands_by_its_number() {
     view.take(1, theirs(1, 0, 0));
     view.take(3, theirs(3, 3, 3));
     view.take(4, theirs(4, 4, 4));
-    // Whatever its clock says.
+    // Regardless of its timestamp.
     for (row, counter, sent_at) in [(2, 2, YEAR), (5, 5, -YEAR)] {
         view.take(row, theirs(counter, sent_at, 9));
     }
@@ -81,7 +81,7 @@ fn an_answer_stands_below_what_it_answers_whatever_the_clock_says() {
             view.write(row, at(written));
             view.receipts.insert(row, receipt(written, offset));
         }
-        // Written an hour after the second one came, and a week on its way.
+        // Written an hour after the second message arrived, and a week in transit.
         view.take(9, theirs(1, DAY + 60 * MINUTE + offset, 8 * DAY));
         assert_eq!(view.rows(), [1, 2, 9, 3], "{offset}");
     }
@@ -104,7 +104,7 @@ fn messages_that_cross_stand_by_the_time_of_writing() {
         let mut view = View::default();
         view.write(1, at(0));
         view.receipts.insert(1, receipt(0, offset));
-        // Both are away from each other for a day, and write every hour.
+        // The two are disconnected for a day and each write hourly.
         (1..=4).for_each(|hour| view.write(10 * hour, at(hour * 60 * MINUTE)));
         for hour in 1..=4_u8 {
             let sent_at = (i64::from(hour) * 60 + 30) * MINUTE + offset;
@@ -135,18 +135,18 @@ fn a_clock_that_says_nothing_leaves_a_message_where_it_came() {
     let mut view = View::default();
     view.write(1, at(0));
     view.write(2, at(MINUTE));
-    // A year behind, and no receipt has told how far the clocks are apart.
+    // Their clock is a year behind, and no receipt has revealed the offset.
     view.take(3, theirs(1, -YEAR, 2 * MINUTE));
     view.write(4, at(3 * MINUTE));
     view.take(5, theirs(2, -YEAR + 2 * MINUTE, 4 * MINUTE));
     assert_eq!(view.rows(), [1, 2, 3, 4, 5]);
 }
 
-/// Who wrote a message of a story, when, and how long it was on its way.
+/// A message in a scenario: its author, time of writing and transit time.
 type Letter = (bool, i64, i64);
 
-/// Writes and deliveries of a story in the order in which they happened, as one of the two
-/// sees them. `offsets` are what their clocks are wrong by.
+/// Replays a scenario's writes and deliveries in order, as seen by one of the two users. `offsets`
+/// are their clock errors.
 fn live(letters: &[Letter], me: bool, offsets: [i64; 2]) -> View {
     let clock = |who: bool| offsets[usize::from(who)];
     let mut happens = Vec::new();
@@ -155,7 +155,7 @@ fn live(letters: &[Letter], me: bool, offsets: [i64; 2]) -> View {
         written += pause + 1;
         if *who == me {
             happens.push((written, row, 0, written));
-            // Their receipt is as long on its way as the message was.
+            // The receipt takes as long as the message did.
             happens.push((written + 2 * delay, row, 1, written + delay));
         } else {
             happens.push((written + delay, row, 2, written));
@@ -184,7 +184,7 @@ fn letters() -> impl Strategy<Value = Vec<Letter>> {
     prop::collection::vec((any::<bool>(), 0..6 * 60 * MINUTE, delay), 1..40)
 }
 
-/// The same stories each time.
+/// Runs a property test with a deterministic RNG.
 fn check<S: Strategy>(strategy: &S, test: impl Fn(S::Value) -> Result<(), TestCaseError>) {
     let config = Config { cases: 500, failure_persistence: None, ..Config::default() };
     let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
@@ -220,10 +220,10 @@ fn with_any_clocks_nothing_stands_above_what_its_writer_had_seen() {
             let place = |row: usize| rows.iter().position(|at| *at == row as i64 + 1);
             for (above, (who, _, came)) in times.iter().enumerate() {
                 for (below, (writer, written, _)) in times.iter().enumerate().skip(above) {
-                    // What one writes oneself, and what one has when writing.
+                    // An author knows their own messages and those received before writing.
                     let knows = if who == writer { below > above } else { came < written };
-                    // What they had of ours shows in a receipt, which has to be here before
-                    // this message and all that they wrote later.
+                    // What they had received from us is revealed by a receipt, which must arrive
+                    // before this message and all their later ones.
                     let receipt = 2 * came - times[above].1;
                     let later = times[below..].iter().filter(|(of, ..)| of == writer);
                     let shown =

@@ -2,7 +2,7 @@ use super::*;
 
 const THEM: IdentityKey = IdentityKey::from_bytes([7; 32]);
 
-/// Programs from before recovery keys were known wrote a contact like this.
+/// Versions without recovery keys wrote contacts in this layout.
 #[test]
 fn a_contact_that_was_stored_before_recovery_keys_is_read() {
     let before = [
@@ -17,7 +17,7 @@ fn a_contact_that_was_stored_before_recovery_keys_is_read() {
     let bob = read_contact(THEM, &before).expect("a contact");
     assert_eq!((bob.name.as_str(), bob.next_counter, bob.added_at.0), ("Bob", 5, 1000));
     assert_eq!(bob.recovery, Recovery::default());
-    // Nothing is known of him still, so the row stays.
+    // There is still no recovery state, so the encoding is unchanged.
     assert_eq!(*contact(&bob), before);
 
     let recovery =

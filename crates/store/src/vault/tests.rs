@@ -13,7 +13,7 @@ fn what_was_sealed_opens_in_its_place_only() {
         (key(2), "a", &b"row 1"[..]),
         (key(1), "b", b"row 1"),
         (key(1), "a", b"row 2"),
-        // The same bytes of associated data, cut elsewhere.
+        // The same associated data, split differently.
         (key(1), "a row", b" 1"),
     ] {
         assert_eq!(key.open(purpose, context, &sealed), Err(VaultError::NotAuthentic));
@@ -52,8 +52,8 @@ fn tags_depend_on_key_purpose_and_bytes() {
     assert_ne!(key(1).tag("ab", b"c"), key(1).tag("a", b"bc"));
 }
 
-/// Files written today must open tomorrow. The bytes were computed from the
-/// RFCs by another program.
+/// Files written today must stay readable. The expected bytes were computed from the RFCs by an
+/// independent program.
 #[test]
 fn the_layout_does_not_drift() {
     let sealed = key(1).seal("purpose", b"context", b"plaintext", [2; 24]);

@@ -1,5 +1,5 @@
-//! Holds the column table in `docs/history-at-rest.md` to real databases, and checks that a
-//! key change replaces exactly the columns that depend on the key.
+//! Checks the column table in `docs/history-at-rest.md` against real databases, and that a key
+//! change replaces exactly the columns that depend on the key.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -27,7 +27,7 @@ const TIMES: Range<i64> = 1_700_000_000_000..1_900_000_000_000;
 /// The values of each column, by table and column name.
 type Columns = BTreeMap<(String, String), Vec<Value>>;
 
-/// How a column is stored, in the order of the page's table.
+/// Storage kind of a column, in the order of the documented table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Sealed,

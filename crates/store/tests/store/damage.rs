@@ -1,4 +1,4 @@
-//! Rows that were changed or moved behind the store's back.
+//! Rows that were modified or moved outside the store.
 
 use rusqlite::Connection;
 use tortalk_mesh::{Contact, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Write};
@@ -11,7 +11,7 @@ use crate::world::{
     purge_key, request,
 };
 
-/// Two rows in every table.
+/// Returns a store with two rows in every table.
 fn filled() -> World {
     let mut world = World::new();
     for n in [1, 2] {
@@ -32,12 +32,12 @@ fn filled() -> World {
             Write::PutUnopened { envelope: Box::new(envelope(n)), until: UnixMillis(9) },
         ]);
     }
-    // Somebody who is no contact.
+    // A user who is not a contact.
     world.write(&[Write::PutOutgoing(Box::new(outgoing(9, 3, "text")))]);
     world
 }
 
-/// Everything that can be asked about the second row of each table.
+/// Runs every query that reads the second row of a table.
 fn read_all(store: &Store) -> Result<(), StoreError> {
     store.contacts()?;
     store.requests()?;
@@ -53,7 +53,7 @@ fn read_all(store: &Store) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// What reading says after `sql` was run on the closed file.
+/// Runs `sql` on the closed file and returns the result of reading it.
 fn after(sql: &str) -> Result<(), StoreError> {
     after_change(|connection| connection.execute_batch(sql).expect("a change"))
 }
@@ -130,7 +130,7 @@ fn values_that_changed_places_are_damage() {
                 (SELECT sealed FROM kept WHERE kept.id != {table}.{id} ORDER BY kept.id LIMIT 1)"
         );
         match after(&swap) {
-            // The first of the two rows that changed places is looked at first.
+            // The first of the two swapped rows is read first.
             Err(StoreError::WrongKey { .. }) => assert_eq!(table, "meta"),
             outcome => assert_damaged(table, outcome),
         }
@@ -182,7 +182,7 @@ fn a_file_that_is_no_database_is_refused_in_one_line() {
     assert!(!error.to_string().contains('\n'), "{error}");
 }
 
-/// What can be saved of a database that was changed, and the new one, opened.
+/// Modifies a database, salvages it, and returns the summary and the opened result.
 fn salvaged(mut world: World, change: impl FnOnce(&Connection)) -> (Salvaged, World) {
     let place = |name: &str| world.dir.path().join(name);
     let (path, fresh, scratch) = (world.path(), place("fresh"), place("scratch"));
@@ -215,7 +215,7 @@ fn a_repair_leaves_out_what_does_not_open_and_nothing_else() {
     for (table, row) in SEALED {
         let (found, world) = salvaged(filled(), |connection| flip(connection, table, row));
         let (contacts, messages) = match table {
-            // With who somebody was goes all that belongs to them.
+            // Losing a `person` row loses everything that references it.
             "person" => (1, 3),
             "contact" => (1, 5),
             "message" => (2, 4),

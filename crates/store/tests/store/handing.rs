@@ -1,4 +1,4 @@
-//! Envelopes: who has them, and what has been dealt with.
+//! Envelope bookkeeping: who has stored them, and which have been seen.
 
 use tortalk_mesh::{Purpose, Read as _, Write};
 use tortalk_model::{EnvelopeId, UnixMillis};

@@ -1,4 +1,4 @@
-//! What a person asks.
+//! User queries.
 
 use tortalk_mesh::{DeliveryState, Evidence, Write};
 use tortalk_model::UnixMillis;

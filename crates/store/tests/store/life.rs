@@ -1,4 +1,4 @@
-//! Opening, closing, and what transactions promise.
+//! Opening, closing and transaction guarantees.
 
 use tortalk_mesh::{Read as _, Write};
 use tortalk_seal::Body;
@@ -47,7 +47,7 @@ fn what_is_there_is_not_made_again_and_what_is_not_is_not_opened() {
 fn an_interrupted_creation_is_completed() {
     let dir = tempfile::tempdir().expect("a folder");
     let path = dir.path().join("store.sqlite");
-    // The tables are there, the store's id is not.
+    // The tables exist, but the store id does not.
     let world = World::new();
     drop(world.store);
     std::fs::copy(world.dir.path().join("store.sqlite"), &path).expect("a copy");
@@ -85,7 +85,7 @@ fn writes_belong_into_transactions() {
     assert!(world.store.outgoing(&message_id(1)).expect("a read").is_some());
 }
 
-/// Half of what one input led to is never kept.
+/// The writes of one input are never persisted partially.
 #[test]
 fn after_a_write_that_failed_nothing_can_be_committed() {
     let mut world = World::new();
@@ -97,14 +97,14 @@ fn after_a_write_that_failed_nothing_can_be_committed() {
     assert_eq!(world.store.commit(), Err(StoreError::Incomplete));
     assert_eq!(world.store.outgoing(&message_id(1)), Ok(None));
     assert_eq!(world.store.search("half", None, Rows::ALL, 9), Ok(Vec::new()));
-    // The store itself goes on.
+    // The store remains usable.
     world.write(&[text(1, "whole")]);
     let world = world.reopen();
     assert_eq!(world.store.search("whole", None, Rows::ALL, 9).expect("a read").len(), 1);
     assert_eq!(world.store.search("half", None, Rows::ALL, 9), Ok(Vec::new()));
 }
 
-/// A person who got a number in a transaction that is gone gets a new one.
+/// A `person` id assigned in a rolled-back transaction is assigned again.
 #[test]
 fn people_of_a_rolled_back_transaction_are_nobody() {
     let mut world = World::new();

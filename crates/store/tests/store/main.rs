@@ -1,4 +1,4 @@
-//! The store on real files, against an oracle and against prying eyes.
+//! Tests of the store on real files: comparison with an oracle, and confidentiality at rest.
 
 mod columns;
 mod damage;

@@ -1,4 +1,4 @@
-//! What the store has to answer, written down as plainly as it can be.
+//! The oracle: the simplest possible reference model of the store.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -292,8 +292,7 @@ impl Oracle {
         self.not_handed_to(contact, after, limit, ours)
     }
 
-    /// Held envelopes after one of them that a peer has not, as far as they are
-    /// wanted.
+    /// Returns the matching held envelopes after a given one that `peer` has not stored.
     fn not_handed_to(
         &self,
         peer: &IdentityKey,
@@ -320,7 +319,7 @@ impl Oracle {
         (envelopes > 0).then_some(Carried { giver: *giver, envelopes, bytes })
     }
 
-    /// What a person sees, newest first.
+    /// Returns the visible history, newest first.
     fn history(&self) -> Vec<HistoryEntry> {
         let rows = (1..).zip(&self.messages);
         let mut entries: Vec<_> = rows.filter_map(|(row, message)| entry(row, message)).collect();
@@ -328,7 +327,7 @@ impl Oracle {
         entries
     }
 
-    /// Compares every answer of the store with what is known here.
+    /// Compares every query result of the store with the oracle's.
     pub(crate) fn check(&self, store: &Store) {
         self.check_machine_side(store);
         self.check_person_side(store);
@@ -434,7 +433,7 @@ impl Oracle {
         assert_eq!(store.next_due().expect("next due"), earliest);
     }
 
-    /// One conversation: what is there, in an order that it may have, page by page.
+    /// Checks one conversation's contents, ordering and paging.
     fn check_order(&self, store: &Store, with: &IdentityKey, history: &[HistoryEntry]) {
         let all = store.history(Some(with), Rows::ALL, 100).expect("history");
         let mut by_row = all.clone();
@@ -502,11 +501,11 @@ impl Oracle {
     }
 }
 
-/// Whether a conversation, newest first, stands in an order that it may have.
+/// Asserts that a conversation, newest first, is in a valid order.
 fn assert_ordered(conversation: &[HistoryEntry], numbers: &BTreeMap<u64, (ChainId, u64)>) {
     let (mut below, mut next) = (u64::MAX, BTreeMap::new());
     for entry in conversation {
-        // What we wrote stands below all that was there.
+        // An outgoing message is displayed below everything stored before it.
         assert!(entry.direction == Direction::Incoming || entry.row < below, "{conversation:?}");
         below = below.min(entry.row);
         if let Some((chain, counter)) = numbers.get(&entry.row).filter(|(_, counter)| *counter > 0)

@@ -1,4 +1,4 @@
-//! Where messages stand in their conversation, on the disk and after a start.
+//! Conversation order, on disk and after a restart.
 
 use rusqlite::Connection;
 use tortalk_mesh::{Evidence, IncomingMessage, OutgoingMessage, Write};
@@ -15,7 +15,8 @@ fn id(n: u64) -> MessageId {
     MessageId::from_bytes(tortalk_model::hash::labelled(b"order", &[&n.to_be_bytes()]))
 }
 
-/// The text `n`, which the first person wrote in this minute and which came in that one.
+/// Returns incoming text `n` from the first user, with the minutes at which it was written and
+/// received.
 fn theirs(n: u64, written: u64, came: u64) -> Write {
     Write::PutIncoming(Box::new(IncomingMessage {
         message_id: id(n),
@@ -26,7 +27,7 @@ fn theirs(n: u64, written: u64, came: u64) -> Write {
     }))
 }
 
-/// The text `n`, which we wrote to them in this minute.
+/// Returns outgoing text `n` to that user, written in this minute.
 fn ours(n: u64, written: u64) -> Write {
     let written_at = UnixMillis(written * MINUTE);
     Write::PutOutgoing(Box::new(OutgoingMessage {
@@ -36,7 +37,7 @@ fn ours(n: u64, written: u64) -> Write {
     }))
 }
 
-/// What stands there from the top.
+/// Returns the texts in display order.
 fn texts(entries: &[HistoryEntry]) -> Vec<String> {
     let text = |entry: &HistoryEntry| match &entry.body {
         Body::Text(text) => text.clone(),
@@ -55,13 +56,13 @@ fn what_comes_late_stands_where_it_was_written_for_ever() {
     let mut world = World::new();
     world.write(&[theirs(1, 1, 1), ours(100, 2), theirs(4, 6, 6), ours(101, 7)]);
     let order = ["1", "100", "2", "3", "4", "101"];
-    // Written before and after what we wrote in the fourth minute, had they known of it.
+    // Written before and after our message in the fourth minute, which they had not seen.
     world.write(&[theirs(3, 5, 20)]);
     world.write(&[theirs(2, 4, 21)]);
     assert_eq!(read(&world.store, Rows::ALL), order);
     let world = world.reopen();
     assert_eq!(read(&world.store, Rows::ALL), order);
-    // Rows are names: the fifth one stands above the third.
+    // Row ids are not positions: row 5 is displayed above row 3.
     assert_eq!(read(&world.store, Rows::before(5)), ["1", "100", "2"]);
     assert_eq!(read(&world.store, Rows::below(5)), ["4", "101"]);
     assert_eq!(read(&world.store, Rows::after(4)), ["3", "2"], "as they came");
@@ -106,7 +107,7 @@ fn store_after(store: &Store, row: u64) -> Vec<HistoryEntry> {
 fn a_receipt_that_is_stored_bounds_what_comes_later() {
     let mut world = World::new();
     world.write(&[ours(100, 10), ours(101, 20)]);
-    // Their clock is 9 minutes behind: the receipts say so.
+    // The receipts show that their clock is 9 minutes behind.
     for (n, made_at, came_at) in [(100, 1, 10), (101, 11, 20)] {
         let mut proof = vec![1; 200];
         proof[90..98].copy_from_slice(&u64::to_be_bytes(made_at * MINUTE));
@@ -123,7 +124,7 @@ fn a_receipt_that_is_stored_bounds_what_comes_later() {
 fn there_is_always_room_between_two_messages() {
     let mut world = World::new();
     world.write(&[theirs(1, 1, 1), theirs(900, 2, 2), theirs(901, 3, 3)]);
-    // From both ends towards the middle: whatever room there is, is used up.
+    // Insert from both ends towards the middle, which exhausts any gap.
     let pairs = (0..200).flat_map(|n| [899 - n, 2 + n]);
     world.write(&pairs.map(|n| theirs(n, 2, 9)).collect::<Vec<_>>());
     let numbers = (1..=201).chain(700..=901).map(|n: u64| n.to_string());
@@ -144,7 +145,7 @@ fn what_was_taken_back_has_no_place() {
     assert_eq!(read(&world.store, Rows::ALL), ["1", "2", "101"]);
 }
 
-/// Makes the database what the first schema had it be.
+/// Downgrades the database to the first schema.
 fn to_schema_1(connection: &Connection) {
     to_schema_2(connection);
     let back = "DROP INDEX message_place; ALTER TABLE message DROP COLUMN place;
@@ -181,7 +182,7 @@ fn a_process_that_ends_while_places_are_given_has_changed_nothing() {
     let connection = Connection::open(&path).expect("the file");
     to_schema_1(&connection);
     connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(())).expect("a short log");
-    // What does not fit into memory is written before the end.
+    // A tiny cache forces pages to spill to disk before the commit.
     connection.execute_batch("PRAGMA cache_size = 2; BEGIN IMMEDIATE").expect("a transaction");
     connection.execute_batch(include_str!("../../migrations/0002_order.sql")).expect("places");
     let copy = tempfile::tempdir().expect("a folder");

@@ -1,4 +1,4 @@
-//! Random sequences of writes: the store and the oracle always agree.
+//! Property test: the store and the oracle agree on random sequences of writes.
 
 use std::marker::PhantomData;
 
@@ -17,10 +17,10 @@ pub(crate) const PEOPLE: u8 = 3;
 pub(crate) const MESSAGES: u8 = 6;
 pub(crate) const ENVELOPES: u8 = 6;
 pub(crate) const HOURS: u64 = 8;
-/// In lower case; the first three letters tell them apart.
+/// Lower-case words that differ in their first three letters.
 pub(crate) const WORDS: [&str; 4] = ["harbour", "lantern", "über", "river"];
 
-/// What happens to the store next.
+/// The next operation on the store.
 #[derive(Debug, Clone)]
 pub(crate) enum Step {
     Write(Box<Write>),
@@ -31,15 +31,14 @@ pub(crate) enum Step {
     ChangeKey,
 }
 
-/// What the store has to answer inside the open transaction, and what it will
-/// have to answer if that one is lost.
+/// The expected state inside the open transaction, and after a rollback.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Expected {
     now: Oracle,
     committed: Oracle,
 }
 
-/// Where the steps come from.
+/// A source of steps.
 pub(crate) trait Draw: 'static {
     fn step() -> BoxedStrategy<Step>;
 }
@@ -53,7 +52,7 @@ impl Draw for AllWrites {
     }
 }
 
-/// Few envelopes and people, so that everything happens to each of them.
+/// Writes over few envelopes and users, so that each sees every operation.
 pub(crate) struct EnvelopeWrites;
 
 impl Draw for EnvelopeWrites {
@@ -62,7 +61,7 @@ impl Draw for EnvelopeWrites {
     }
 }
 
-/// The oracle, and beside it a store in a file that has a transaction open.
+/// State machine test that runs the oracle next to a file-backed store with an open transaction.
 pub(crate) struct Agrees<D>(PhantomData<D>);
 
 impl<D: Draw> ReferenceStateMachine for Agrees<D> {
@@ -81,7 +80,7 @@ impl<D: Draw> ReferenceStateMachine for Agrees<D> {
         match step {
             Step::Write(write) => expected.now.apply(write),
             Step::Commit | Step::ChangeKey => expected.committed = expected.now.clone(),
-            // What is not committed when the process ends is gone.
+            // Uncommitted writes are lost when the process ends.
             Step::Rollback | Step::Reopen => expected.now = expected.committed.clone(),
         }
         expected
@@ -121,7 +120,7 @@ impl<D: Draw> StateMachineTest for Agrees<D> {
             }
             Step::Reopen => {
                 world = world.reopen();
-                // Texts are found before they are in memory, and then.
+                // Search must work both before and after indexing.
                 while reads_texts && world.store.has_work() {
                     world.store.work().expect("readable texts");
                 }

@@ -1,4 +1,4 @@
-//! What grows with contacts and messages, and what must not.
+//! Scaling: what may grow with contacts and messages, and what must not.
 
 use rusqlite::Connection;
 use tortalk_mesh::{Evidence, OutgoingMessage, Read as _, Write};
@@ -12,7 +12,7 @@ fn id(n: u32) -> MessageId {
     MessageId::from_bytes(tortalk_model::hash::labelled(b"size", &[&n.to_be_bytes()]))
 }
 
-/// A text that is due some time.
+/// Returns a text with a scheduled retry.
 fn text(n: u32, to: u8) -> Write {
     let (message_id, next_try) = (id(n), Some(UnixMillis(n.into())));
     Write::PutOutgoing(Box::new(OutgoingMessage {
@@ -28,7 +28,7 @@ fn delivered(n: u32, proof: &[u8]) -> Write {
     Write::AddEvidence { message_id: id(n), evidence }
 }
 
-/// What a relay says of an envelope, in front of what it says of all.
+/// Returns relay evidence: the envelope id followed by the shared receipt.
 fn at_relay(n: u32, word: &[u8]) -> Write {
     let (relay, at) = (RelayKey::from_bytes([8; 32]), UnixMillis(8));
     let proof = [id(n).as_bytes(), word].concat().into();
@@ -40,7 +40,7 @@ fn evidence(store: &Store, n: u32) -> Vec<Evidence> {
     store.outgoing(&id(n)).expect("readable").expect("a message").evidence
 }
 
-/// How many proofs are stored; the store is opened anew.
+/// Returns the number of stored proofs, and the reopened store.
 fn proofs(world: World) -> (i64, World) {
     let (path, dir) = (world.path(), world.dir);
     drop(world.store);
@@ -89,7 +89,7 @@ fn a_relays_word_goes_with_the_last_message_that_it_is_evidence_for() {
         assert_eq!(stored, left, "{n}");
         world = reopened;
     }
-    // The number of what is gone is free for others.
+    // The deleted proof's row id can be reused.
     world.write(&[at_relay(1, &[9; 3_000])]);
     assert_eq!(evidence(&world.store, 1).len(), 1);
     assert_eq!(evidence(&world.store, 3).len(), 1);
@@ -120,7 +120,7 @@ fn a_search_finds_everything_before_all_is_read_and_afterwards() {
     assert_eq!(newest[0].message_id, id(MESSAGES));
 }
 
-/// Opening a store takes as long for a million messages as for one: it reads none.
+/// Opening a store reads no messages, so its time does not depend on their number.
 #[test]
 fn what_is_damaged_in_one_message_hides_no_other() {
     let mut world = World::new();
@@ -161,7 +161,7 @@ fn what_is_due_to_one_person_is_found_among_that_of_all() {
     assert_eq!(unfinished(Some(2)), []);
 }
 
-/// Makes the database what the second schema had it be.
+/// Downgrades the database to the second schema.
 pub(crate) fn to_schema_2(connection: &Connection) {
     let back = "DROP INDEX evidence_proof; DROP INDEX evidence_long;
         ALTER TABLE evidence DROP COLUMN proof; DROP TABLE proof;

@@ -1,4 +1,4 @@
-//! What somebody sees who has the files and not the key.
+//! What the files reveal without the key.
 
 use std::path::Path;
 
@@ -21,12 +21,11 @@ const HEARD: &str = "seventeen boxes of oranges arrived";
 const ASKED: &str = "we met beside the carousel";
 const MEANT: &str = "shall we talk about the ferry";
 
-/// The forms in which bytes are looked for.
+/// The encodings in which secrets are searched for.
 const FORMS: [&str; 6] = ["raw", "hex", "HEX", "base64/0", "base64/1", "base64/2"];
 
-/// The needle as it would stand in a file. For base64 that is what is the same
-/// whatever stands before and behind: the needle begins at one of three places in
-/// a group of three bytes.
+/// Returns the needle in an encoding. For base64 this is the part that is independent of the
+/// surrounding bytes, for each of the three alignments.
 fn in_form(needle: &[u8], form: &str) -> Vec<u8> {
     let hex = |byte: &u8| format!("{byte:02x}");
     match form {
@@ -40,7 +39,7 @@ fn in_form(needle: &[u8], form: &str) -> Vec<u8> {
     }
 }
 
-/// Standard base64 of the whole groups that are left after `skip` bytes.
+/// Returns standard base64 of the complete groups that remain after `skip` bytes.
 fn base64(needle: &[u8], skip: usize) -> Vec<u8> {
     const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     needle[skip..]
@@ -52,7 +51,7 @@ fn base64(needle: &[u8], skip: usize) -> Vec<u8> {
         .collect()
 }
 
-/// Which of the needle's forms are in the database's files.
+/// Returns the encodings in which the needle occurs in the database's files.
 fn found(dir: &Path, needle: &[u8]) -> Vec<&'static str> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(dir).expect("a folder") {
@@ -151,7 +150,7 @@ fn the_files_show_no_name_no_identity_and_no_text() {
     hidden(closed.path());
 }
 
-/// The search itself can find: what lies in clear is found in every form.
+/// Positive control: a plaintext canary is found in every encoding.
 #[test]
 fn a_canary_in_clear_is_found_in_every_form() {
     for (what, secret) in secrets() {
@@ -160,7 +159,7 @@ fn a_canary_in_clear_is_found_in_every_form() {
             let dir = world.dir;
             drop(world.store);
             let connection = Connection::open(dir.path().join("store.sqlite")).expect("the file");
-            // For base64 with as many bytes in front as the form says.
+            // For base64, prepend as many bytes as the alignment requires.
             let planted = match form.strip_prefix("base64/") {
                 Some(before) => {
                     let before: usize = before.parse().expect("a digit");

@@ -1,4 +1,4 @@
-//! A folder with a database, and small supplies of everything a write names.
+//! Test fixtures: a temporary database and builders for the values used in writes.
 
 use core::net::Ipv4Addr;
 use std::path::PathBuf;
@@ -63,13 +63,13 @@ pub(crate) fn key() -> ProfileKey {
     ProfileKey::from_bytes(KEY)
 }
 
-/// Another stream each time: nonces never repeat under one key.
+/// Returns a different stream on each call, so that nonces never repeat under one key.
 pub(crate) fn entropy() -> Box<Seeded> {
     static NEXT: AtomicU64 = AtomicU64::new(0);
     Box::new(Seeded::new(NEXT.fetch_add(1, Ordering::Relaxed)))
 }
 
-/// Bytes that look random, so that they occur by chance nowhere.
+/// Returns pseudo-random bytes that will not occur by chance.
 pub(crate) fn bytes32(what: &str, n: u8) -> [u8; 32] {
     tortalk_model::hash::labelled(what.as_bytes(), &[&[n]])
 }
@@ -82,7 +82,7 @@ pub(crate) fn message_id(n: u8) -> MessageId {
     MessageId::from_bytes(bytes32("message", n))
 }
 
-/// Where a relay is.
+/// Returns a relay address.
 pub(crate) fn address(n: u8) -> RelayAddress {
     let host = RelayHost::Name(format!("relay-of-an-invite-{n}.example"));
     RelayAddress::new(host, 443, RelaySecret::from_seed([n; 32]).public()).expect("well-formed")
@@ -171,7 +171,7 @@ pub(crate) fn purge_key(n: u8) -> PurgeKey {
     PurgeKey::from_bytes(bytes32("purge", n))
 }
 
-/// An envelope that this person gave us to carry.
+/// Returns an envelope that `giver` gave us to carry.
 pub(crate) fn carried(n: u8, giver: u8) -> HeldEnvelope {
     HeldEnvelope { purge_key: None, ..held(n, giver, Purpose::Carried) }
 }

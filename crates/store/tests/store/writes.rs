@@ -1,4 +1,4 @@
-//! Steps and writes drawn at random, over few of everything.
+//! Strategies for random steps and writes over a small domain.
 
 use std::sync::Arc;
 
@@ -19,8 +19,7 @@ use crate::world::{
     HOUR, address, carried, envelope, held, message_id, outgoing, person, purge_key,
 };
 
-/// A commit or rollback counts only where there is something to keep or lose, so
-/// writes are most of the steps.
+/// Mostly writes, since a commit or rollback matters only if something is pending.
 pub(crate) fn step() -> impl Strategy<Value = Step> {
     prop_oneof![
         20 => write().prop_map(|write| Step::Write(Box::new(write))),
@@ -212,7 +211,7 @@ fn request() -> impl Strategy<Value = ContactRequest> {
     )
 }
 
-/// What messages of ours are made of.
+/// Generates body types of outgoing messages.
 fn body_type() -> impl Strategy<Value = BodyType> {
     prop_oneof![6 => Just(BodyType::TEXT), 4 => (1..8u16).prop_map(BodyType)]
 }
@@ -338,8 +337,8 @@ fn envelope_id() -> impl Strategy<Value = EnvelopeId> {
     (0..ENVELOPES).prop_map(|n| envelope(n).id())
 }
 
-/// Few enough to be equal, before and after each other; and the last time that
-/// columns tell apart.
+/// Generates times from a small set, so that they collide and interleave, plus the largest time
+/// that columns can distinguish.
 fn time() -> impl Strategy<Value = UnixMillis> {
     prop_oneof![
         20 => (0..HOURS, 0..2u64).prop_map(|(hour, more)| UnixMillis(hour * HOUR + more)),
@@ -354,7 +353,7 @@ fn text() -> impl Strategy<Value = String> {
     prop::collection::vec(word, 0..4).prop_map(|words| words.join(", "))
 }
 
-/// Short ones, and long ones that end in the same way.
+/// Generates short proofs, and long ones with shared suffixes.
 fn proof() -> impl Strategy<Value = Arc<[u8]>> {
     let long =
         (any::<u8>(), 0..3u8).prop_map(|(own, n)| [[own; 32].as_slice(), &[n; 600]].concat());

@@ -14,7 +14,7 @@ async fn check(socks: SocketAddr) -> Result<(), NotTor> {
     is_tor(&PortAddress::Tcp(socks)).await
 }
 
-/// Answers every connection as told.
+/// Starts a server that handles every connection with `answer`.
 async fn serve<F>(answer: impl Fn(TcpStream) -> F + Send + 'static) -> SocketAddr
 where
     F: Future<Output = io::Result<()>> + Send + 'static,
@@ -37,7 +37,7 @@ async fn tor_is_tor_on_each_of_its_ports() {
     assert_eq!(check(network.socks()).await, Ok(()));
     assert_eq!(check(network.socks_plain()).await, Ok(()));
     assert_eq!(is_tor(&PortAddress::Unix(network.socks_unix())).await, Ok(()));
-    // Its control port is none for SOCKS.
+    // Its control port is not a SOCKS port.
     assert!(check(network.control()).await.is_err());
 }
 
@@ -79,7 +79,7 @@ async fn a_web_server_is_not_tor() {
     assert_eq!(check(http.await).await, Err(NotTor::OtherMethod));
 }
 
-/// Ends with the test.
+/// A child process, killed on drop.
 struct Program(Child);
 
 impl Drop for Program {
@@ -105,8 +105,8 @@ async fn a_proxy_without_passwords_is_not_tor() {
     assert_eq!(check(address).await, Err(NotTor::OtherMethod));
 }
 
-/// A SOCKS proxy that takes every password. It knows no command but `CONNECT`, or takes every one
-/// for that, as some do.
+/// A SOCKS proxy that accepts any password. It either supports only `CONNECT` or, like some
+/// proxies, treats every command as one.
 async fn proxy(mut client: TcpStream, knows_others: bool) -> io::Result<()> {
     let mut skipped = [0; 255];
     client.read_exact(&mut [0; 4]).await?;
@@ -126,7 +126,7 @@ async fn proxy(mut client: TcpStream, knows_others: bool) -> io::Result<()> {
     if command != 1 && !knows_others {
         return client.write_all(&[5, 7, 0, 1, 0, 0, 0, 0, 0, 0]).await;
     }
-    // The address that it has there is not told, as usual.
+    // As usual, the bound address is not reported.
     client.write_all(&[5, 0, 0, 1, 0, 0, 0, 0, 0, 0]).await?;
     if command == 1 {
         let host = String::from_utf8(host).map_err(io::Error::other)?;

@@ -1,18 +1,18 @@
-//! The proof that this program can read Tor's cookie (`SAFECOOKIE`): the cookie itself is
-//! never sent, so that nothing else on the port learns it.
+//! `SAFECOOKIE` authentication: proves that this process can read Tor's cookie without sending it,
+//! so an impostor on the port cannot learn it.
 
 use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
-/// How long a cookie and each of the two nonces are.
+/// The length of the cookie and of each nonce.
 pub(super) const COOKIE_BYTES: usize = 32;
 const BLOCK_BYTES: usize = 64;
 
 const SERVER: &[u8] = b"Tor safe cookie authentication server-to-controller hash";
 const CONTROLLER: &[u8] = b"Tor safe cookie authentication controller-to-server hash";
 
-/// Both sides of one proof.
+/// The inputs of one challenge-response exchange.
 pub(super) struct Proof {
     cookie: Zeroizing<[u8; COOKIE_BYTES]>,
     ours: [u8; COOKIE_BYTES],
@@ -28,12 +28,12 @@ impl Proof {
         Self { cookie, ours, theirs }
     }
 
-    /// Whether this shows that the other side knows the cookie too.
+    /// Returns true if the server's hash proves that it knows the cookie.
     pub(super) fn is_of_tor(&self, hash: &[u8]) -> bool {
         self.hash(SERVER).ct_eq(hash).into()
     }
 
-    /// What shows it to the other side.
+    /// Returns the hash that proves that we know the cookie.
     pub(super) fn of_ours(&self) -> [u8; 32] {
         self.hash(CONTROLLER)
     }

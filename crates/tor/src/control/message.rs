@@ -1,64 +1,65 @@
-//! What Tor says on its control port, cut into messages.
+//! Parses control port output into messages.
 
-/// The most that is kept of one message. What is beyond it is read and forgotten.
+/// Maximum bytes kept per message. The excess is discarded.
 pub(crate) const TEXT_BYTES_MAX: usize = 64 * 1024;
 
-/// The code of an event: nobody asked for it.
+/// The status code of an asynchronous event.
 const EVENT: u16 = 650;
 
-/// An answer, or an event.
+/// A reply or an event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Message {
-    /// 250 is "done", 650 an event.
+    /// 250 means success, 650 an event.
     pub(crate) code: u16,
-    /// Its lines without their codes. Data belongs to the line that announced it, each line
-    /// of it after a line break.
+    /// The lines without their codes. Data lines are appended to the line that introduced them,
+    /// each after a newline.
     pub(crate) lines: Vec<String>,
 }
 
 impl Message {
-    /// Whether nobody asked for it.
+    /// Returns true for an asynchronous event.
     pub(crate) fn is_event(&self) -> bool {
         self.code == EVENT
     }
 
-    /// Whether what was asked for was done.
+    /// Returns true for a success reply.
     pub(crate) fn is_done(&self) -> bool {
         (250..260).contains(&self.code)
     }
 
-    /// What stands behind `key=` in an answer to `GETINFO`.
+    /// Returns the value after `key=` in a `GETINFO` reply.
     pub(crate) fn value(&self, key: &str) -> Option<&str> {
         self.lines.iter().find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
     }
 
-    /// Its last line, which says why something was refused.
+    /// Returns the last line, which holds the reason for a rejection.
     pub(crate) fn last(&self) -> &str {
         self.lines.last().map_or("", String::as_str)
     }
 }
 
-/// What was read is no control protocol.
+/// The input is not the control protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the peer does not speak Tor's control protocol")]
 pub(crate) struct Garbled;
 
-/// Puts messages together from bytes that come in any pieces.
+/// An incremental message parser.
 #[derive(Debug, Default)]
 pub(crate) struct Reader {
-    /// A line that has not ended.
+    /// The incomplete current line.
     line: Vec<u8>,
     lines: Vec<String>,
     is_data: bool,
-    /// What `lines` takes, each line counted with what it costs to keep.
+    /// The memory used by `lines`, including per-line overhead.
     held: usize,
 }
 
 impl Reader {
-    /// Reads on, and hands over each message that is whole.
+    /// Consumes bytes and calls `each` for every complete message.
     ///
     /// # Errors
-    /// [`Garbled`]: nothing that comes after can be understood.
+    ///
+    /// [`Garbled`], after which the stream cannot be parsed any further.
     pub(crate) fn read(
         &mut self,
         bytes: &[u8],
@@ -120,7 +121,7 @@ impl Reader {
         }
     }
 
-    /// Whether there is room for a line of this length; it is taken then.
+    /// Reserves room for a line of this length. Returns false if it does not fit.
     fn take(&mut self, length: usize) -> bool {
         let held = self.held + length + size_of::<String>();
         let fits = held <= TEXT_BYTES_MAX;

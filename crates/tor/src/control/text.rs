@@ -1,23 +1,23 @@
-//! Texts as Tor writes and reads them: words, some of them named or quoted.
+//! Tor's argument syntax: words, optionally named or quoted.
 
-/// What a word is, with its quotes and escapes taken off.
+/// A word, unquoted and unescaped.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Word {
-    /// What stands before the `=`, if there is one.
+    /// The part before `=`, if any.
     pub(crate) name: Option<String>,
-    /// The rest. A path need not be UTF-8.
+    /// The value. A path need not be UTF-8.
     pub(crate) value: Vec<u8>,
 }
 
 impl Word {
-    /// The value as text; what is no text reads as replacement signs.
+    /// Returns the value as text, with invalid UTF-8 replaced.
     pub(crate) fn text(&self) -> String {
         String::from_utf8_lossy(&self.value).into_owned()
     }
 }
 
-/// Cuts `METHODS=COOKIE FILE="/a b"` into its words. A quote that does not end reaches to
-/// the end of the text.
+/// Splits text such as `METHODS=COOKIE FILE="/a b"` into words. An unterminated quote extends to
+/// the end.
 pub(crate) fn words(text: &str) -> Vec<Word> {
     let mut words = Vec::new();
     let mut rest = text.trim_start_matches(' ');
@@ -49,7 +49,7 @@ pub(crate) fn named(text: &str, name: &str) -> Option<String> {
     words(text).into_iter().find(|word| word.name.as_deref() == Some(name)).map(|word| word.text())
 }
 
-/// Reads up to the closing quote, as C has it; what follows it comes back too.
+/// Parses a C-style string up to the closing quote. Also returns the remaining text.
 fn unquote(text: &str) -> (Vec<u8>, &str) {
     let bytes = text.as_bytes();
     let mut value = Vec::new();
@@ -57,7 +57,7 @@ fn unquote(text: &str) -> (Vec<u8>, &str) {
     while let Some(&byte) = bytes.get(at) {
         at += 1;
         match byte {
-            // A quote is one byte wherever it stands, so this is a boundary of letters.
+            // A quote is a single byte, so this is a character boundary.
             b'"' => return (value, &text[at..]),
             b'\\' => {
                 let Some(&escaped) = bytes.get(at) else { break };
@@ -77,7 +77,7 @@ fn unquote(text: &str) -> (Vec<u8>, &str) {
                                 _ => break,
                             }
                         }
-                        // `\777` is no byte; Tor writes none above `\377`.
+                        // `\777` overflows a byte. Tor writes nothing above `\377`.
                         u8::try_from(number).unwrap_or(b'?')
                     }
                     other => other,
@@ -89,7 +89,7 @@ fn unquote(text: &str) -> (Vec<u8>, &str) {
     (value, "")
 }
 
-/// In quotes, with everything escaped that Tor would take for something else.
+/// Quotes bytes, escaping everything that is special to Tor.
 pub(crate) fn quote(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len() + 2);
     text.push('"');

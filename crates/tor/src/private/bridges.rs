@@ -1,43 +1,43 @@
-//! Bridges, and the programs that disguise what is said to them.
+//! Bridges and pluggable transports.
 //!
-//! Lines are those of Tor's `Bridge` and `ClientTransportPlugin`. Tor takes a bad one for
-//! the end of its configuration and says so in its log alone; so they are looked at first.
+//! Lines use the syntax of Tor's `Bridge` and `ClientTransportPlugin`. They are validated first,
+//! because Tor rejects its configuration on a bad line and reports that only in its log.
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use super::program::{Programs, is_program};
 
-/// Bridges that are kept; more do no good.
+/// Maximum bridges. More bring no benefit.
 const BRIDGES_MAX: usize = 64;
-/// Snowflake's are the longest, with some 500 bytes.
+/// Maximum line length. Snowflake's lines are the longest, at about 500 bytes.
 const LINE_BYTES_MAX: usize = 2000;
-/// What an obfs4 bridge proves itself by: 52 bytes, in base64 without its end.
+/// The length of an obfs4 certificate: 52 bytes in unpadded base64.
 const CERT_LETTERS: usize = 70;
 
-/// What is wrong with a line, and what to do.
+/// An invalid bridge configuration. The message includes the remedy.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum BridgeError {
-    /// A line that cannot be used.
+    /// An invalid bridge line.
     #[error("bridge {number} cannot be used: {why}")]
     Bridge {
         /// Counted from 1.
         number: usize,
-        /// What is wrong.
+        /// The cause.
         why: String,
     },
-    /// Another kind of line that cannot be used.
+    /// An invalid transport line.
     #[error("transport {number} cannot be used: {why}")]
     Transport {
         /// Counted from 1.
         number: usize,
-        /// What is wrong.
+        /// The cause.
         why: String,
     },
-    /// More than anybody needs.
+    /// Too many bridges.
     #[error("too many bridges ({0}, limit {BRIDGES_MAX}): remove some")]
     TooMany(usize),
-    /// The program of a transport is not on this machine.
+    /// A transport's binary is not installed.
     #[error("no program found for the transport {name}")]
     NoProgram {
         /// The transport.
@@ -45,47 +45,48 @@ pub(crate) enum BridgeError {
     },
 }
 
-/// A line that is no bridge: what is wrong with it, and what to do.
+/// An invalid bridge line, with the cause and the remedy.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("this bridge cannot be used: {0}")]
 pub struct BadBridge(String);
 
-/// Looks at one line of a bridge, as people get it.
+/// Validates one bridge line as distributed to users.
 ///
 /// # Errors
-/// What is wrong with it. Whether there is a program for its transport is not looked at.
+///
+/// If the line is invalid. Does not check that its transport is installed.
 pub fn check_bridge(line: &str) -> Result<(), BadBridge> {
     bridge(line).map(drop).map_err(BadBridge)
 }
 
-/// Bridges that a private Tor can be started with.
+/// A validated bridge configuration for a private Tor.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Bridges {
-    /// As `Bridge` takes them.
+    /// In the syntax of Tor's `Bridge` option.
     pub(crate) lines: Vec<String>,
-    /// Which program does which transport.
+    /// The transports and their providers.
     pub(crate) transports: Vec<Transport>,
 }
 
-/// A program that disguises a connection.
+/// A pluggable transport.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Transport {
-    /// `obfs4`, or several with commas.
+    /// A name such as `obfs4`, or several separated by commas.
     pub(crate) names: String,
-    /// What Tor starts, or where something listens already.
+    /// The binary that Tor starts, or an existing listener.
     pub(crate) way: Way,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Way {
-    /// A program, with what is said to it behind it.
+    /// A binary and its arguments.
     Program(PathBuf, String),
-    /// `socks5 127.0.0.1:1234`: it runs already.
+    /// An already running proxy, such as `socks5 127.0.0.1:1234`.
     Port(String),
 }
 
 impl Bridges {
-    /// Looks at the lines of the settings, and for the programs that they need.
+    /// Validates the configured lines and locates the binaries they need.
     pub(crate) fn new(
         bridges: &[String],
         transports: &[String],
@@ -103,7 +104,7 @@ impl Bridges {
         }
         for (at, line) in bridges.iter().enumerate() {
             let wanted = bridge(line).map_err(|why| BridgeError::Bridge { number: at + 1, why })?;
-            // People paste the word that the line has in Tor's own configuration.
+            // Users often paste the line with its `Bridge` keyword.
             found.lines.push(bare(line).to_owned());
             if let Some(name) = wanted.filter(|name| !found.can(name)) {
                 let program = programs
@@ -123,7 +124,7 @@ impl Bridges {
         }
     }
 
-    /// The transport whose program Tor names in a warning.
+    /// Returns the transport whose binary is named in a warning from Tor.
     pub(crate) fn named_in(&self, warning: &str) -> Option<&str> {
         let named = self.transports.iter().find(|transport| match &transport.way {
             Way::Program(path, _) => warning.contains(&*path.to_string_lossy()),
@@ -145,7 +146,7 @@ fn bare(line: &str) -> &str {
     }
 }
 
-/// Which transport a bridge wants, or what is wrong with its line.
+/// Parses a bridge line and returns the transport it needs, if any.
 fn bridge(line: &str) -> Result<Option<&str>, String> {
     let line = whole(bare(line))?;
     let mut words = line.split_ascii_whitespace().peekable();
@@ -216,7 +217,7 @@ fn transport(line: &str) -> Result<Transport, String> {
     Ok(Transport { names, way })
 }
 
-/// A line that Tor reads as one.
+/// Checks that Tor will read the text as a single line.
 fn whole(line: &str) -> Result<&str, String> {
     if line.len() > LINE_BYTES_MAX {
         return Err(format!("it is too long ({} characters); copy a single line", line.len()));
@@ -239,7 +240,7 @@ mod tests {
     const CERT: &str = "ssH+9rP8dG2NLDN2XuFw63hIO/9MNNinLmxQDpVa+7kTOa9/m+tGWT1SmSYpQ9uTBGa6Hw";
     const PRINT: &str = "0123456789ABCDEF0123456789abcdef01234567";
 
-    /// This program, in place of every other one.
+    /// Returns the test binary's path, as a stand-in for any transport.
     fn this() -> String {
         std::env::current_exe().expect("tests are a program").display().to_string()
     }

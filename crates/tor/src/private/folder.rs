@@ -1,4 +1,4 @@
-//! Where a private Tor lives: its folder, held by one program at a time.
+//! A private Tor's directory, locked by one process at a time.
 
 use std::env;
 use std::fs::{self, DirBuilder, File, OpenOptions, TryLockError};
@@ -10,61 +10,61 @@ use sha2::{Digest as _, Sha256};
 
 use crate::PortAddress;
 
-/// The longest path that the kernel takes for a Unix socket.
+/// The maximum length of a Unix socket path.
 const SOCKET_PATH_BYTES_MAX: usize = if cfg!(target_os = "linux") { 107 } else { 103 };
 
 const DATA: &str = "data";
 const LOCK: &str = "lock";
 const SOCKS: &str = "socks";
 const CONTROL: &str = "control";
-/// Where Tor writes down its control port, if it is no Unix socket.
+/// The file to which Tor writes its control port if that is not a Unix socket.
 const CONTROL_PORT: &str = "control-port";
 const COOKIE: &str = "control_auth_cookie";
-/// What people who know Tor add to its configuration.
+/// The file for additional configuration by expert users.
 pub(crate) const MORE: &str = "torrc.more";
 
-/// What Tor's ports are.
+/// The kind of Tor's ports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Ports {
-    /// Files that nobody else can open.
+    /// Unix sockets that other users cannot open.
     Unix,
-    /// On loopback, where Tor finds free ones.
+    /// Loopback ports chosen by Tor.
     Loopback,
 }
 
-/// Why a folder cannot be used.
+/// An error locking or preparing the directory.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum FolderError {
-    /// Another program has it.
+    /// Another process holds the lock.
     #[error("another process is using {}", .0.display())]
     InUse(PathBuf),
-    /// The system does not let it be made or read.
+    /// The directory cannot be created or read.
     #[error("{}: {error}: check the folder's permissions", path.display())]
     Io {
         /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The OS error.
         error: io::Error,
     },
 }
 
-/// A folder that this program has to itself, for as long as this is held.
+/// A directory locked by this process until dropped.
 #[derive(Debug)]
 pub(crate) struct Folder {
     root: PathBuf,
-    /// Where its sockets are; `None` for ports on loopback.
+    /// The socket directory; `None` for loopback ports.
     sockets: Option<PathBuf>,
     _lock: File,
 }
 
 impl Folder {
-    /// Takes the folder, and clears away what an earlier Tor left there.
+    /// Locks the directory and removes stale files of an earlier Tor.
     pub(crate) fn take(root: &Path, ports: Ports) -> Result<Self, FolderError> {
         let at = |path: &Path| {
             let path = path.to_owned();
             move |error| FolderError::Io { path, error }
         };
-        // Tor refuses a relative path, and this program might go elsewhere.
+        // Tor rejects relative paths, and the working directory may change.
         let root = std::path::absolute(root).map_err(at(root))?;
         private_folder(&root).map_err(at(&root))?;
         let lock_path = root.join(LOCK);
@@ -107,17 +107,17 @@ impl Folder {
         self.data().join(COOKIE)
     }
 
-    /// The file that is added to the configuration, if somebody made one.
+    /// Returns the additional configuration file, if it exists.
     pub(crate) fn more(&self) -> Option<PathBuf> {
         Some(self.root.join(MORE)).filter(|path| path.is_file())
     }
 
-    /// Where the SOCKS port is to be; `None` for one that Tor finds.
+    /// Returns the SOCKS socket's path, or `None` if Tor chooses a port.
     pub(crate) fn socks(&self) -> Option<PathBuf> {
         self.sockets.as_ref().map(|folder| folder.join(SOCKS))
     }
 
-    /// Where the control port is to be, as for [`Folder::socks`].
+    /// Returns the control socket's path, as for [`Folder::socks`].
     pub(crate) fn control(&self) -> Option<PathBuf> {
         self.sockets.as_ref().map(|folder| folder.join(CONTROL))
     }
@@ -126,7 +126,7 @@ impl Folder {
         self.root.join(CONTROL_PORT)
     }
 
-    /// Where Tor's control port is, as soon as it is known.
+    /// Returns the control port's address, once it is known.
     pub(crate) fn control_address(&self) -> Option<PortAddress> {
         if let Some(path) = self.control() {
             return Some(PortAddress::Unix(path));
@@ -136,7 +136,7 @@ impl Folder {
         address.parse().ok().map(PortAddress::Tcp)
     }
 
-    /// Files that tell of a Tor that runs: what they say of an earlier one is wrong.
+    /// Returns the files that describe a running Tor, which are stale after it exits.
     fn of_a_run(&self) -> Vec<PathBuf> {
         let sockets = [self.socks(), self.control()].into_iter().flatten();
         sockets.chain([self.cookie(), self.control_port_file()]).collect()
@@ -153,8 +153,8 @@ impl Drop for Folder {
     }
 }
 
-/// The folder itself, or, where its path is too long for a socket, a short one that is kept
-/// for it among the files of the session.
+/// Returns the socket directory: `root` itself or, if its path is too long for a socket, a short
+/// directory in the session's runtime directory.
 fn folder_for_sockets(root: &Path) -> Result<PathBuf, FolderError> {
     let fits = |path: &Path| path.join(CONTROL).as_os_str().len() <= SOCKET_PATH_BYTES_MAX;
     if fits(root) {
@@ -166,8 +166,8 @@ fn folder_for_sockets(root: &Path) -> Result<PathBuf, FolderError> {
     let name = format!("tortalk-tor-{}", HEXLOWER.encode(&hash[..8]));
     let path = session.unwrap_or_else(env::temp_dir).join(name);
     let made = if fits(&path) {
-        // Others can write into a temporary folder: what is there goes, and the new one is
-        // certainly ours, or there is none.
+        // Other users can write to a temporary directory. Remove whatever is there and create it
+        // exclusively, so that it is either ours or an error.
         match fs::remove_dir_all(&path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
             _ => builder().create(&path),
@@ -181,7 +181,7 @@ fn folder_for_sockets(root: &Path) -> Result<PathBuf, FolderError> {
     }
 }
 
-/// Makes a folder that only its owner can open, or closes one that is there.
+/// Creates an owner-only directory, or restricts an existing one.
 fn private_folder(path: &Path) -> io::Result<()> {
     builder().recursive(true).create(path)?;
     #[cfg(unix)]

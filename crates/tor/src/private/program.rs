@@ -1,14 +1,13 @@
-//! Where the programs are that a private Tor needs.
+//! Locates the binaries that a private Tor needs.
 
 use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-/// Names a `tor` program that is to be taken in place of any other.
+/// The environment variable that overrides the `tor` binary.
 const TOR_BINARY: &str = "TOR_BINARY";
 
-/// The transports that are known here, and the programs that can each of them, the newest
-/// first.
+/// The known transports and the binaries that provide each, newest first.
 const TRANSPORTS: &[(&str, &[&str])] = &[
     ("obfs4", &["lyrebird", "obfs4proxy"]),
     ("meek_lite", &["lyrebird", "obfs4proxy"]),
@@ -16,17 +15,17 @@ const TRANSPORTS: &[(&str, &[&str])] = &[
     ("webtunnel", &["lyrebird", "webtunnel-client"]),
 ];
 
-/// Where programs are looked for.
+/// The search path for binaries.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Programs {
-    /// The one `tor` that is to be taken.
+    /// An explicitly chosen `tor` binary.
     pub(crate) tor: Option<PathBuf>,
-    /// Folders, in the order in which they are looked through.
+    /// The directories to search, in order.
     pub(crate) folders: Vec<PathBuf>,
 }
 
 impl Programs {
-    /// Those of this system.
+    /// Returns this system's search path.
     pub(crate) fn of_system() -> Self {
         let set = |name: &str| env::var_os(name).filter(|value: &OsString| !value.is_empty());
         let path = set("PATH").unwrap_or_default();
@@ -36,8 +35,7 @@ impl Programs {
         Self { tor: set(TOR_BINARY).map(PathBuf::from), folders }
     }
 
-    /// The `tor` program. One that is named and not there is none: another one is not what
-    /// was asked for.
+    /// Returns the `tor` binary. If an explicitly chosen one is missing, there is no fallback.
     pub(crate) fn tor(&self) -> Option<PathBuf> {
         match &self.tor {
             Some(named) => Some(named.clone()).filter(|path| is_program(path)),
@@ -45,7 +43,7 @@ impl Programs {
         }
     }
 
-    /// The program that can this transport.
+    /// Returns the binary that provides this transport.
     pub(crate) fn transport(&self, name: &str) -> Option<PathBuf> {
         let (_, programs) = TRANSPORTS.iter().find(|(known, _)| *known == name)?;
         programs.iter().find_map(|program| self.find(program))
@@ -53,14 +51,13 @@ impl Programs {
 
     fn find(&self, name: &str) -> Option<PathBuf> {
         let file = format!("{name}{}", env::consts::EXE_SUFFIX);
-        // A folder of PATH may be relative: what lies in the folder where somebody happens to
-        // be is not theirs to start.
+        // Skip relative PATH entries, so that binaries in the current directory are never run.
         let folders = self.folders.iter().filter(|folder| folder.is_absolute());
         folders.map(|folder| folder.join(&file)).find(|path| is_program(path))
     }
 }
 
-/// Folders that hold `tor` or a transport and are in few people's PATH.
+/// Returns directories that often hold `tor` or a transport but are rarely in PATH.
 fn usual_folders(home: Option<&Path>, set: impl Fn(&str) -> Option<PathBuf>) -> Vec<PathBuf> {
     let own = |below: &str| home.map(|home| home.join(below));
     let (folders, bundles): (&[&str], Vec<Option<PathBuf>>) = if cfg!(windows) {
@@ -81,7 +78,7 @@ fn usual_folders(home: Option<&Path>, set: impl Fn(&str) -> Option<PathBuf>) -> 
     folders.iter().map(PathBuf::from).chain(bundles).collect()
 }
 
-/// Whether there is a file that may be started.
+/// Returns true if `path` is an executable file.
 pub(crate) fn is_program(path: &Path) -> bool {
     let Ok(metadata) = path.metadata() else { return false };
     #[cfg(unix)]

@@ -9,10 +9,10 @@ use super::folder::Folder;
 use crate::PortAddress;
 use crate::control::text::quote;
 
-/// What Tor reads.
+/// Generates the torrc.
 ///
-/// Paths are quoted: a `#` would begin a comment. Where a value has parts, a path among them
-/// is quoted inside the quoted value.
+/// Paths are quoted, because `#` would start a comment. A path within a multi-part value is quoted
+/// again inside the quoted value.
 pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> String {
     let mut text = String::new();
     let mut line = |name: &str, value: &str| {
@@ -35,11 +35,11 @@ pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> 
     line("CookieAuthFile", &of_path(&folder.cookie()));
     line("ClientOnly", "1");
     line("AvoidDiskWrites", "1");
-    // One that ended dormant would stay at 0 per cent.
+    // Otherwise a Tor that exited while dormant would stay at 0 %.
     line("DormantCanceledByStartup", "1");
-    // Links and streams of messages stay open for hours.
+    // Links and message streams stay open for hours.
     line("LongLivedPorts", "443,8443,45454");
-    // Read by the program that starts it, for as long as it runs.
+    // The parent process reads this for as long as Tor runs.
     line("Log", "notice stdout");
     if !bridges.lines.is_empty() {
         line("UseBridges", "1");
@@ -64,10 +64,10 @@ pub(super) fn torrc(folder: &Folder, bridges: &Bridges, kept: Option<&Kept>) -> 
             PortAddress::Unix(path) => unix(path),
         };
         line("HiddenServicePort", &quote(format!("{} {target}", kept.port).as_bytes()));
-        // Each circuit looks like an address of its own to who listens.
+        // Each circuit appears to the listener as a distinct source address.
         line("HiddenServiceExportCircuitID", "haproxy");
     }
-    // Last, so that what people who know Tor write there holds.
+    // Included last, so that the user's settings take precedence.
     if let Some(more) = folder.more() {
         line("%include", &of_path(&more));
     }

@@ -1,4 +1,4 @@
-//! An onion service on one control connection: Tor forgets it when the connection ends.
+//! An ephemeral onion service, which Tor removes when its control connection closes.
 
 use std::fmt::Write as _;
 
@@ -12,41 +12,41 @@ use crate::control::message::Message;
 use crate::control::{Control, ControlError};
 use crate::onion_name;
 
-/// How long the secret in Tor's form is.
+/// The length of the expanded secret key that Tor expects.
 const EXPANDED_BYTES: usize = 64;
-/// More than Tor sends the two descriptors of a service to.
+/// An upper bound on the directories to which Tor uploads a service's two descriptors.
 const PLACES_MAX: usize = 64;
 
-/// The service that Tor has, if it has one.
+/// The service currently registered with Tor, if any.
 #[derive(Debug, Default)]
 pub(crate) struct Announced {
-    /// Without `.onion`.
+    /// The onion address without `.onion`.
     name: Option<String>,
-    /// Where its descriptor was sent; `None` while every place counts. Tor goes on to tell of
-    /// the one before, of the same name, for a while.
+    /// The directories to which the current descriptor was sent; `None` if any upload counts. Tor
+    /// keeps reporting uploads of the previous descriptor, under the same name, for a while.
     sent_to: Option<Vec<String>>,
     is_stored: bool,
     search: Search,
 }
 
-/// A look for the own descriptor, as others look for it.
+/// A lookup of our own descriptor, as a client would perform it.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 enum Search {
     #[default]
     None,
-    /// Tor was told to.
+    /// The fetch was requested.
     Begun,
-    /// So many places were asked and have not answered.
+    /// The number of directories queried that have not yet answered.
     Asked(u32),
 }
 
 impl Announced {
-    /// One that Tor keeps by itself.
+    /// Tracks a persistent service that Tor manages itself.
     pub(crate) fn kept(name: &str) -> Self {
         Self { name: Some(name.trim_end_matches(".onion").to_owned()), ..Self::default() }
     }
 
-    /// Has Tor offer this service in place of the one before. Streams that are open stay.
+    /// Replaces the previous service with this one. Open streams are kept.
     pub(crate) async fn offer(
         &mut self,
         control: &Control,
@@ -55,7 +55,7 @@ impl Announced {
         let before = self.name.take();
         if let Some(name) = &before {
             match control.ask(format!("DEL_ONION {name}")).await {
-                // It is gone already.
+                // It is already gone.
                 Ok(_) | Err(ControlError::Refused { code: 552, .. }) => {}
                 Err(error) => return Err(error),
             }
@@ -63,7 +63,7 @@ impl Announced {
         *self = Self { sent_to: before.map(|_| Vec::new()), ..Self::default() };
         let Some(service) = service else { return Ok(()) };
         let clients = clients(service);
-        // One without any would be open to everybody.
+        // A service without clients would be open to everyone.
         if clients.is_empty() {
             return Ok(());
         }
@@ -72,8 +72,8 @@ impl Announced {
         Ok(())
     }
 
-    /// Has Tor look for the service's descriptor as others do. `false` when there is nothing
-    /// to be found.
+    /// Has Tor fetch the service's descriptor as a client would. Returns `false` if there is
+    /// nothing to find.
     pub(crate) async fn find(&mut self, control: &Control) -> Result<bool, ControlError> {
         let Some(name) = &self.name else { return Ok(false) };
         self.search = Search::Begun;
@@ -83,8 +83,8 @@ impl Announced {
         }
     }
 
-    /// Takes in what Tor says of a descriptor, `HS_DESC UPLOADED NAME …`. Whether the one that
-    /// was looked for is found.
+    /// Handles a descriptor event such as `HS_DESC UPLOADED NAME …`. Returns true if the pending
+    /// lookup succeeded.
     pub(crate) fn heard(&mut self, event: &Message) -> bool {
         let mut words = event.last().split(' ');
         let (Some("HS_DESC"), Some(what), Some(name)) = (words.next(), words.next(), words.next())
@@ -94,7 +94,7 @@ impl Announced {
         if self.name.as_deref() != Some(name) {
             return false;
         }
-        // After the name comes how whoever asks is authorised.
+        // Skip the authorisation type that follows the name.
         let place = words.nth(1).unwrap_or_default();
         match (what, self.search) {
             ("UPLOAD", _) => {
@@ -122,8 +122,8 @@ impl Announced {
         false
     }
 
-    /// To be asked now and then: whether everybody who was asked for the descriptor has said
-    /// no. Tor asks the next one at once.
+    /// Returns true if all queried directories have failed. Poll this periodically rather than per
+    /// event, because Tor queries the next one immediately.
     pub(crate) fn is_given_up(&mut self) -> bool {
         let is_over = self.search == Search::Asked(0);
         if is_over {
@@ -145,11 +145,11 @@ impl Announced {
     }
 }
 
-/// Whom the service is for.
+/// Returns the service's valid client keys.
 fn clients(service: &Service) -> Vec<&[u8; 32]> {
     let mut clients = Vec::new();
     for client in &service.clients {
-        // Tor ends when it is given a key of zeros.
+        // An all-zero key makes Tor exit.
         // req: TOR-61
         if *client == [0; 32] {
             continue;
@@ -160,19 +160,19 @@ fn clients(service: &Service) -> Vec<&[u8; 32]> {
     clients
 }
 
-/// What has Tor offer it. Tor keeps the key in memory alone.
+/// Builds the `ADD_ONION` command. Tor keeps the key only in memory.
 fn command(service: &Service, clients: &[&[u8; 32]]) -> Result<Zeroizing<String>, ControlError> {
     let target = match &service.target {
         PortAddress::Tcp(address) => address.to_string(),
         PortAddress::Unix(path) => format!("unix:{}", path.display()),
     };
-    // This command has no quotes.
+    // This command does not support quoting.
     if !target.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'"') {
         let said = "the socket path of an onion service must not contain spaces".into();
         return Err(ControlError::Refused { code: 512, said });
     }
     let key = expanded(&service.seed);
-    // Room for all of it, so that no copy of the secret is left where the text has grown.
+    // Allocate once, so that reallocation leaves no copy of the secret.
     let mut command =
         Zeroizing::new(String::with_capacity(256 + target.len() + clients.len() * 80));
     command.push_str("ADD_ONION ED25519-V3:");
@@ -187,7 +187,7 @@ fn command(service: &Service, clients: &[&[u8; 32]]) -> Result<Zeroizing<String>
     Ok(command)
 }
 
-/// The secret scalar and the half of the hash that signatures are drawn from (RFC 8032, 5.1.5).
+/// Expands a seed into the secret scalar and the nonce prefix (RFC 8032, 5.1.5).
 pub(crate) fn expanded(seed: &[u8; 32]) -> Zeroizing<[u8; EXPANDED_BYTES]> {
     let mut hash = Sha512::digest(seed);
     let mut key = Zeroizing::new([0; EXPANDED_BYTES]);
@@ -220,7 +220,7 @@ mod tests {
         assert!(!heard(&mut renewed, "UPLOAD", "B"));
         assert!(!heard(&mut renewed, "UPLOADED", "A"));
         assert!(heard(&mut renewed, "UPLOADED", "B"));
-        // Nobody listened when this one was sent.
+        // The upload began before we subscribed to events.
         assert!(heard(&mut Announced::kept(&name), "UPLOADED", "A"));
     }
 }

@@ -17,9 +17,9 @@ use tokio_socks::tcp::Socks5Stream;
 
 use super::{Command, Credentials, Destination, RequestError};
 
-/// The user name of every stream: the password alone tells them apart.
+/// The username of every stream. Only the password isolates them.
 const USER: &str = "tortalk";
-/// The longest text that a request can hold.
+/// The maximum host length in a request.
 const HOST_BYTES_MAX: usize = 255;
 /// The proxy's first two messages: it selects username/password, then accepts the credentials.
 pub(crate) const AUTHENTICATED: [u8; 4] = [5, 2, 1, 0];
@@ -43,7 +43,7 @@ impl Handshake {
         if to.host.is_empty() || to.host.len() > HOST_BYTES_MAX {
             return Err(RequestError::BadName);
         }
-        // An address as text too: Tor refuses others where it looks for leaks (`SafeSocks`).
+        // Send IP addresses as text too, because Tor rejects other forms under `SafeSocks`.
         // req: TOR-03
         let target = TargetAddr::Domain(to.host.as_str().into(), to.port);
         let socket = Guarded { stream, handshake: self, command, request_written: 0 };

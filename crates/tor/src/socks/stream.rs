@@ -1,4 +1,4 @@
-//! The stream itself, over whichever socket Tor has.
+//! A stream over either kind of socket to Tor.
 
 use std::io;
 use std::net::IpAddr;
@@ -12,10 +12,10 @@ use tokio::net::UnixStream;
 
 use crate::PortAddress;
 
-/// A stream through Tor, or one that Tor brought.
+/// An outbound or inbound stream through Tor.
 #[derive(Debug)]
 pub enum Stream {
-    /// Over TCP on this machine.
+    /// Over local TCP.
     Tcp(TcpStream),
     /// Over a Unix socket.
     #[cfg(unix)]
@@ -23,7 +23,7 @@ pub enum Stream {
 }
 
 impl Stream {
-    /// The IP address at this end; none for a Unix socket.
+    /// Returns the local IP address, or `None` for a Unix socket.
     pub fn local_ip(&self) -> Option<IpAddr> {
         match self {
             Self::Tcp(stream) => stream.local_addr().ok().map(|own| own.ip().to_canonical()),
@@ -32,10 +32,11 @@ impl Stream {
         }
     }
 
-    /// Waits until something may be there to read.
+    /// Waits until the stream may be readable.
     ///
     /// # Errors
-    /// Of the socket.
+    ///
+    /// Any socket error.
     pub async fn readable(&self) -> io::Result<()> {
         match self {
             Self::Tcp(stream) => stream.readable().await,
@@ -44,10 +45,11 @@ impl Stream {
         }
     }
 
-    /// Waits until something may be written.
+    /// Waits until the stream may be writable.
     ///
     /// # Errors
-    /// Of the socket.
+    ///
+    /// Any socket error.
     pub async fn writable(&self) -> io::Result<()> {
         match self {
             Self::Tcp(stream) => stream.writable().await,
@@ -56,10 +58,11 @@ impl Stream {
         }
     }
 
-    /// Reads what is there.
+    /// Reads without blocking.
     ///
     /// # Errors
-    /// `WouldBlock` when nothing is; else of the socket.
+    ///
+    /// `WouldBlock` if no data is available, or any socket error.
     pub fn try_read(&self, buffer: &mut [u8]) -> io::Result<usize> {
         match self {
             Self::Tcp(stream) => stream.try_read(buffer),
@@ -68,10 +71,11 @@ impl Stream {
         }
     }
 
-    /// Writes what the socket takes now.
+    /// Writes without blocking.
     ///
     /// # Errors
-    /// `WouldBlock` when it takes nothing; else of the socket.
+    ///
+    /// `WouldBlock` if the socket is full, or any socket error.
     pub fn try_write(&self, bytes: &[u8]) -> io::Result<usize> {
         match self {
             Self::Tcp(stream) => stream.try_write(bytes),
@@ -145,12 +149,12 @@ impl AsyncWrite for Stream {
 }
 
 impl PortAddress {
-    /// Connects with it.
+    /// Connects to this address.
     pub(crate) async fn open(&self) -> io::Result<Stream> {
         match self {
             Self::Tcp(address) => {
                 let stream = TcpStream::connect(address).await?;
-                // What is written is written to be sent; waiting for more helps nobody.
+                // Disable Nagle's algorithm, since every write should be sent immediately.
                 stream.set_nodelay(true)?;
                 Ok(Stream::Tcp(stream))
             }

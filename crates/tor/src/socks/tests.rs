@@ -19,8 +19,7 @@ fn onion(network: &TorNetwork) -> Destination {
     to(host, port)
 }
 
-/// Connects with new credentials. Of many new circuits one may fail without a reason, so a
-/// service that is up is asked twice.
+/// Connects with new credentials. Retries once, because a new circuit occasionally fails.
 async fn reach(socks: &PortAddress, destination: &Destination) -> Stream {
     let mut last = None;
     for _ in 0..2 {
@@ -37,8 +36,8 @@ async fn fails(socks: SocketAddr, destination: &Destination) -> ConnectError {
     connected.expect_err("there is nothing to be reached")
 }
 
-/// Why a service that is up does not let us in. That it was not reached is no answer: a new one
-/// may not be found yet, and a circuit may fail.
+/// Returns the reason a running service rejects us. Retries while it is unreachable, because a new
+/// service may not be found yet and a circuit may fail.
 async fn refuses(socks: SocketAddr, destination: &Destination) -> ConnectError {
     let until = tokio::time::Instant::now() + Duration::from_secs(60);
     loop {
@@ -50,7 +49,7 @@ async fn refuses(socks: SocketAddr, destination: &Destination) -> ConnectError {
     }
 }
 
-/// What is sent comes back, and nothing before it.
+/// Asserts that the stream echoes the data, with nothing before it.
 async fn echoes(mut stream: Stream) {
     stream.write_all(b"torTalk").await.expect("it is open");
     let mut answer = [0; 7];
@@ -58,7 +57,7 @@ async fn echoes(mut stream: Stream) {
     assert_eq!(&answer, b"torTalk");
 }
 
-/// Stands before a SOCKS port and writes down what it is told.
+/// Starts a recording proxy in front of a SOCKS port.
 async fn tap(port: SocketAddr) -> (PortAddress, Arc<Mutex<Vec<u8>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
     let address = listener.local_addr().expect("it is bound");
@@ -123,7 +122,7 @@ async fn tor_selects_the_password_method_and_is_given_only_names() {
 async fn a_stream_begins_behind_the_reply_however_long_that_is() {
     let Some(network) = TorNetwork::shared() else { return };
     let service = onion(network);
-    // Replies of 10 bytes, and of 22.
+    // The replies are 10 and 22 bytes long.
     echoes(reach(&PortAddress::Tcp(network.socks()), &service).await).await;
     echoes(reach(&PortAddress::Unix(network.socks_unix()), &service).await).await;
 }
@@ -154,7 +153,7 @@ async fn what_went_wrong_is_told_apart() {
     let (socks, plain) = (network.socks(), network.socks_plain());
     let service = onion(network);
 
-    // F0: a service that nobody runs.
+    // F0: a service that does not exist.
     let nowhere = to(crate::onion_name::of_key(&[6; 32]), 80);
     assert_eq!(fails(socks, &nowhere).await, ConnectError::NotReached);
     assert_eq!(fails(plain, &nowhere).await, ConnectError::NotReached);
@@ -166,7 +165,7 @@ async fn what_went_wrong_is_told_apart() {
     // 05: a port that the service does not have.
     assert_eq!(refuses(socks, &to(&service.host, 81)).await, ConnectError::Refused);
 
-    // 01: nobody listens behind the service's port. That is known of a Tor with extended errors.
+    // 01: nothing listens behind the service's port. Only extended errors distinguish this.
     let unused = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
     let target = unused.local_addr().expect("it is bound");
     drop(unused);
@@ -175,7 +174,7 @@ async fn what_went_wrong_is_told_apart() {
     assert_eq!(refuses(socks, &closed).await, ConnectError::Refused);
     assert_eq!(fails(plain, &closed).await, ConnectError::NotReached);
 
-    // F4 and F5: a service that opens to others.
+    // F4 and F5: a service that authorises other clients.
     let key = data_encoding::BASE32_NOPAD.encode(&[9; 32]);
     let locked = format!("NEW:ED25519-V3 Flags=V3Auth ClientAuthV3={key} Port=80,{target}");
     let locked = to(control.add_onion(&locked), 80);
@@ -213,14 +212,14 @@ async fn where_nobody_listens_there_is_no_tor() {
 #[tokio::test]
 async fn a_connection_is_given_up_after_its_time() {
     assert_eq!(Patience::USUAL.connection, Duration::from_secs(120));
-    // Says what it is told to, and no more.
+    // A server that sends the given bytes and then stays silent.
     let half_way = |answers: &'static [u8]| async move {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
         let socks = PortAddress::Tcp(listener.local_addr().expect("it is bound"));
         tokio::spawn(async move {
             let (mut client, _) = listener.accept().await.expect("somebody connects");
             client.write_all(answers).await.expect("it is open");
-            // Until the other side has gone.
+            // Wait until the client disconnects.
             while client.read(&mut [0; 99]).await.is_ok_and(|read| read > 0) {}
         });
         let to = to("relay.example", 443);

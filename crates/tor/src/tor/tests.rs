@@ -20,10 +20,10 @@ use crate::private::folder::Ports;
 use crate::private::program::Programs;
 use crate::state::Which;
 
-/// Far longer than anything takes here.
+/// A generous timeout.
 const LONG: Duration = Duration::from_secs(60);
 
-/// A machine on which no other Tor is looked for.
+/// Returns a system with no candidate ports for a running Tor.
 fn system() -> System {
     System {
         programs: Programs::of_system(),
@@ -34,16 +34,16 @@ fn system() -> System {
     }
 }
 
-/// The folder of one private Tor; its path has what needs quotes somewhere.
+/// A private Tor's directory, with a path that needs quoting.
 struct Place(TempDir);
 
 impl Place {
-    /// One whose Tor joins the network.
+    /// Creates a directory whose Tor joins the test network.
     fn new(network: &TorNetwork) -> Self {
         Self::with(&network.torrc())
     }
 
-    /// One whose Tor reads this.
+    /// Creates a directory whose Tor uses this extra configuration.
     fn with(more: &str) -> Self {
         let place = Self(tempfile::tempdir().expect("a temporary folder"));
         fs::create_dir_all(place.folder()).expect("the folder above is there");
@@ -71,7 +71,7 @@ impl Place {
         Tor::start_with(self.options(), system, times)
     }
 
-    /// The test's own connection with the Tor that runs here.
+    /// Opens the test's own control connection to this directory's Tor.
     async fn control(&self) -> Control {
         let port = PortAddress::Unix(self.folder().join("control"));
         let (control, _events) =
@@ -84,7 +84,7 @@ impl Place {
     }
 }
 
-/// A process of the test's own.
+/// A process started by the test.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Pid(String);
 
@@ -96,7 +96,7 @@ impl Pid {
 
     fn is_there(&self) -> bool {
         let status = fs::read_to_string(format!("/proc/{}/stat", self.0)).unwrap_or_default();
-        // What is dead and was not asked for yet is gone.
+        // A zombie counts as gone.
         !status.is_empty() && !status.contains(") Z ")
     }
 
@@ -105,7 +105,7 @@ impl Pid {
     }
 }
 
-/// Looks again and again, for things that nobody tells of.
+/// Polls until a condition holds.
 async fn eventually(within: Duration, what: &str, mut is: impl AsyncFnMut() -> bool) {
     let given_up = time::Instant::now() + within;
     while !is().await {
@@ -114,7 +114,7 @@ async fn eventually(within: Duration, what: &str, mut is: impl AsyncFnMut() -> b
     }
 }
 
-/// Waits until it stands like this with Tor.
+/// Waits until Tor's state matches.
 async fn until(tor: &Tor, is: impl FnMut(&State) -> bool) -> State {
     let mut state = tor.state();
     match time::timeout(LONG, state.wait_for(is)).await {
@@ -127,7 +127,7 @@ async fn until_working(tor: &Tor) {
     until(tor, |state| *state == State::Working { which: Which::Private }).await;
 }
 
-/// A program that does this in a shell, with the arguments of Tor.
+/// Returns a fake `tor` binary that runs this shell script.
 fn script(folder: &Path, text: &str) -> Programs {
     let path = folder.join("tor.sh");
     executable::write_script(&path, &format!("#!/bin/sh\n{text}\n"));
@@ -138,7 +138,7 @@ fn tcp(address: std::net::SocketAddr) -> Destination {
     Destination { host: address.ip().to_string(), port: address.port() }
 }
 
-/// Sends something, and waits for it to come back.
+/// Sends data and waits for the echo.
 async fn echoes(mut stream: Stream) {
     stream.write_all(b"hello").await.expect("the stream is open");
     let mut back = [0; 5];

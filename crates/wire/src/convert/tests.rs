@@ -186,7 +186,7 @@ fn a_body_that_is_not_protobuf_is_refused() {
             BodyError { message: name, field: "*", fault: FieldFault::NotProtobuf }
         );
     }
-    // Field 1 of a ping is a number, here it comes as bytes.
+    // Field 1 of a ping is a number, but is encoded here as bytes.
     assert!(decode_body(FrameType::PING, &[0x0a, 1, 0]).expect("a known type").is_err());
 }
 

@@ -4,7 +4,7 @@ use super::*;
 use crate::convert::tests::one_of_each;
 use crate::frames::{Ping, Push};
 
-/// Every frame that `stream` holds when it comes in pieces of these lengths.
+/// Decodes `stream`, feeding it in pieces of the given lengths.
 fn decode_in(pieces: &[usize], stream: &[u8]) -> Result<Vec<Frame>, FrameError> {
     let mut decoder = FrameDecoder::new();
     let mut frames = Vec::new();

@@ -1,4 +1,4 @@
-//! Who takes part, and what they do: the real machines, fed with fixed seeds.
+//! The participants and their actions: the real state machines, run with fixed seeds.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,18 +25,18 @@ pub(crate) const TAKEN_AT: UnixMillis = UnixMillis(SENT_AT.0 + 250);
 const LIFE: Duration = Duration::from_secs(14 * 24 * 3600);
 const START: MonoMillis = MonoMillis(0);
 
-/// Somebody with all their keys.
+/// A participant with all their keys.
 pub(crate) struct Person {
     pub(crate) identity: Arc<IdentitySecret>,
     pub(crate) mailbox: MailboxSecret,
     pub(crate) sealing: SealingSecret,
     pub(crate) device_id: DeviceId,
-    /// All that this person draws at random.
+    /// This participant's source of randomness.
     random: Seeded,
 }
 
 impl Person {
-    /// All keys of a person from one byte.
+    /// Derives all keys from one byte.
     pub(crate) fn new(n: u8) -> Self {
         Self {
             identity: Arc::new(IdentitySecret::from_seed([n; 32])),
@@ -60,7 +60,7 @@ impl Person {
     }
 
     fn sign(&self, to: &Self, body: Body, fill: u8) -> SignedMessage {
-        // Only what people see has a place in a chain.
+        // Only user-visible messages have a position in a chain.
         let place = u8::from(body.is_user_visible());
         let draft = Draft {
             audience: to.key(),
@@ -85,14 +85,14 @@ impl Person {
     }
 }
 
-/// Everything that came to be on the way.
+/// All artefacts produced along the message's path.
 pub(crate) struct Journey {
     pub(crate) alice: Person,
     pub(crate) bob: Person,
     /// Alice's text.
     pub(crate) message: SignedMessage,
     pub(crate) sealed: Sealed,
-    /// What the two connections say until the link is up: from Alice, from Bob, …
+    /// The handshake messages, alternating from Alice and from Bob.
     pub(crate) handshake: [Vec<u8>; 4],
     pub(crate) msg: Frame,
     pub(crate) msg_record: Vec<u8>,
@@ -102,11 +102,11 @@ pub(crate) struct Journey {
     pub(crate) receipt: SignedMessage,
     pub(crate) receipt_sealed: Sealed,
     pub(crate) receipt_record: Vec<u8>,
-    /// What Alice's program shows: written, acknowledged, confirmed.
+    /// The states Alice's client shows: queued, acknowledged, confirmed.
     pub(crate) states: [DeliveryState; 3],
 }
 
-/// Everything happens, layer by layer.
+/// Runs the exchange, layer by layer.
 pub(crate) fn travel() -> Journey {
     let (mut alice, mut bob) = (Person::new(0x0a), Person::new(0xb0));
     let message = alice.sign(&bob, Body::Text(TEXT.to_owned()), 0x11);
@@ -118,7 +118,7 @@ pub(crate) fn travel() -> Journey {
     let msg = msg_to_recipient(&sealed.envelope);
     let msg_record = send(&mut here, &msg);
 
-    // Bob's end believes nothing: frame, envelope and seal are read anew.
+    // Bob trusts nothing: he parses the frame, envelope and seal from the bytes.
     let came = receive(&mut there, &msg_record);
     assert_eq!(came, msg);
     let Frame::Msg(Msg { envelope, .. }) = came else { panic!("a Msg was sent") };
@@ -171,7 +171,7 @@ pub(crate) fn travel() -> Journey {
     }
 }
 
-/// What Alice's store keeps of the message.
+/// Returns the record that Alice's store keeps for the message.
 fn stored(message: &SignedMessage, sealed: &Sealed, to: &Person) -> OutgoingMessage {
     OutgoingMessage {
         message_id: message.message_id(),
@@ -190,12 +190,12 @@ fn stored(message: &SignedMessage, sealed: &Sealed, to: &Person) -> OutgoingMess
 }
 
 fn msg_to_recipient(envelope: &Envelope) -> Frame {
-    // To the recipient itself there is nothing to spread and nothing to prove.
+    // A frame to the recipient needs neither a TTL nor a stamp.
     let stamp = [][..].try_into().expect("a stamp may be empty");
     Frame::Msg(Msg { ttl: 0, stamp, envelope: envelope.into() })
 }
 
-/// Two ends that know each other, and what they said for that.
+/// Returns two authenticated link ends and their handshake messages.
 fn connect(alice: &mut Person, bob: &mut Person) -> (Link, Link, [Vec<u8>; 4]) {
     let mut here = Link::initiator(alice.on_link(), AUTH_TIMEOUT, START, &mut alice.random);
     let mut there = Link::responder(bob.on_link(), AUTH_TIMEOUT, START, &mut bob.random);

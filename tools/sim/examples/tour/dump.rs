@@ -1,13 +1,13 @@
-//! Bytes with the names of their fields beside them.
+//! Hex dumps annotated with field names.
 
 use std::fmt::Write as _;
 
-/// Bytes of a field on one line.
+/// Bytes per line.
 const PER_LINE: usize = 16;
-/// A field longer than this is shown by its first line.
+/// Longer fields are truncated to their first line.
 const WHOLE_MAX: usize = 64;
 
-/// A drawing of some bytes, field by field.
+/// A hex dump, built field by field.
 pub(crate) struct Dump<'a> {
     bytes: &'a [u8],
     at: usize,
@@ -20,7 +20,7 @@ impl<'a> Dump<'a> {
         Self { bytes, at: 0, text }
     }
 
-    /// The next field, by its length.
+    /// Appends the next `len` bytes as a field.
     pub(crate) fn field(mut self, len: usize, name: &str) -> Self {
         let field = &self.bytes[self.at..self.at + len];
         let shown = if len > WHOLE_MAX { PER_LINE } else { len };
@@ -37,14 +37,14 @@ impl<'a> Dump<'a> {
         self
     }
 
-    /// The next field, which has to be these bytes.
+    /// Appends the next field, asserting that it equals `bytes`.
     pub(crate) fn is(self, bytes: &[u8], name: &str) -> Self {
         let found = &self.bytes[self.at..self.at + bytes.len()];
         assert_eq!(found, bytes, "{name} stands at offset {}", self.at);
         self.field(bytes.len(), name)
     }
 
-    /// The drawing. Every byte has a name by now.
+    /// Returns the dump, asserting that every byte belongs to a field.
     pub(crate) fn finish(self) -> String {
         assert_eq!(self.at, self.bytes.len(), "every byte belongs to a field");
         format!("```text\n{}```\n", self.text)
@@ -55,12 +55,12 @@ impl<'a> Dump<'a> {
     }
 }
 
-/// All digits of some bytes.
+/// Formats bytes as hex.
 pub(crate) fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// A number with commas between its thousands.
+/// Formats a number with thousands separators.
 pub(crate) fn grouped(number: usize) -> String {
     let digits = number.to_string();
     let mut text = String::new();

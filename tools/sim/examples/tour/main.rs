@@ -1,5 +1,5 @@
-//! Writes `docs/protocol-tour.md`: one message through every layer, with the
-//! bytes that the crates make of fixed seeds. With `--check` it only compares.
+//! Generates `docs/protocol-tour.md`, which follows one message through every layer, using the
+//! bytes that the crates produce from fixed seeds. With `--check` it only compares.
 #![forbid(unsafe_code)]
 
 mod cast;

@@ -9,7 +9,7 @@ use tortalk_wire::Frame;
 use crate::cast::{self, Journey, TAKEN_AT, TEXT};
 use crate::dump::{Dump, grouped, hex};
 
-/// The whole document.
+/// Renders the whole document.
 pub(crate) fn tell() -> String {
     let journey = cast::travel();
     [
@@ -77,7 +77,7 @@ These {} bytes of UTF-8 are the whole body of a message of type 1
     )
 }
 
-/// The fields of signed bytes, layout 1.
+/// Dumps the fields of a signed message in layout 1.
 fn draw_signed(message: &SignedMessage, of: &str, body: &str) -> String {
     let fields = message.fields();
     let len = message.bytes().len() - 116;

@@ -1,4 +1,4 @@
-//! A profile that is copied, and a copy that takes its place.
+//! Profile backup and restore.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -11,19 +11,18 @@ use tortalk_store::vault::ProfileKey;
 use super::{Device, Disk, works};
 use crate::violation::Broken;
 
-/// What SQLite may have left beside a database.
+/// Suffixes of SQLite's sidecar files.
 const BESIDE: [&str; 2] = ["-wal", "-shm"];
 
 impl Device {
-    /// Copies the profile. Its process has to be off.
+    /// Backs up the profile. The process must be stopped.
     pub(crate) fn copy(&mut self) -> Result<(), Broken> {
         replace(&self.path, &self.copied_to()).map_err(|e| works(&e))?;
         self.keys_copied = Some((MemoryKeyStore::clone(&self.key_files), self.key.clone()));
         Ok(())
     }
 
-    /// Puts the copy in the profile's place; whether there is one. The process has
-    /// to be off.
+    /// Restores the backup, or returns false if there is none. The process must be stopped.
     pub(crate) fn put_back(&mut self) -> Result<bool, Broken> {
         let Some((keys, key)) = self.keys_copied.clone() else { return Ok(false) };
         self.key = key;
@@ -53,7 +52,7 @@ impl Device {
     }
 }
 
-/// Copies a database that nobody has open.
+/// Copies a closed database.
 fn replace(from: &Path, to: &Path) -> io::Result<()> {
     for end in BESIDE {
         let (from, to) = (with_end(from, end), with_end(to, end));

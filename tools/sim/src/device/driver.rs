@@ -44,7 +44,7 @@ pub(crate) struct SimDriver {
     pub(super) judge: Judge,
 }
 
-/// What is needed to judge what a device says.
+/// Context for checking a device's output.
 #[derive(Default)]
 pub(super) struct Judge {
     pub(super) owners: Owners,
@@ -170,7 +170,7 @@ impl Driver for SimDriver {
     }
 }
 
-/// Whether somebody would miss this write if it were lost.
+/// Returns true if losing this write would be noticeable.
 pub(crate) const fn is_missed(write: &Write) -> bool {
     matches!(
         write,

@@ -1,18 +1,18 @@
-//! Onion services: here their keys are the numbers of their devices.
+//! Simulated onion services, whose keys encode the device index.
 
 use tortalk_keys::relay::OnionAddress;
 use tortalk_mesh::Access;
 
 use super::Device;
 
-/// The port that all of them have.
+/// The port of every service.
 const PORT: u16 = 45_454;
 
 pub(crate) fn service_of(device: usize) -> OnionAddress {
     OnionAddress { public: key(1, device), port: PORT, client_auth: key(2, device) }
 }
 
-/// Whose service has this public key.
+/// Returns the device whose service has this public key.
 pub(crate) fn whose(public: &[u8; 32]) -> Option<usize> {
     let [_, _, _, _, number @ ..] = public.first_chunk::<8>()?;
     usize::try_from(u32::from_be_bytes(*number)).ok()
@@ -25,7 +25,7 @@ fn key(kind: u8, device: usize) -> [u8; 32] {
 }
 
 impl Device {
-    /// Whether its service opens to another device.
+    /// Returns true if its service authorises the other device.
     pub(crate) fn lets_in(&self, other: usize) -> bool {
         let key = service_of(other).client_auth;
         self.tor && matches!(&self.access, Access::Contacts(keys) if keys.contains(&key))

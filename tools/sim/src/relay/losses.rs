@@ -1,4 +1,4 @@
-//! What a relay loses, and what is left to it then.
+//! Data loss at a relay.
 
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{Epoch, UnixMillis};
@@ -9,14 +9,14 @@ use crate::device::works;
 use crate::plan::RelayLoss;
 use crate::violation::Holds;
 
-/// What was done to the store, so that it can be done again without the end.
+/// Log of store operations. Data loss is simulated by replaying a prefix of it.
 #[derive(Default)]
 pub(super) struct Past {
     deeds: Vec<Entry>,
 }
 
 struct Entry {
-    /// The true time, and what the relay's clock showed.
+    /// The true time; `clock` is the relay's time.
     at: UnixMillis,
     clock: UnixMillis,
     deed: Deed,
@@ -29,7 +29,7 @@ impl Past {
 }
 
 impl Relay {
-    /// It goes on with what is left after a loss, and everybody's connection ends.
+    /// Applies a data loss and drops all connections.
     pub(crate) fn lose(&mut self, what: RelayLoss, now: UnixMillis) -> Holds {
         let kept = match what {
             RelayLoss::All => 0,
@@ -39,7 +39,7 @@ impl Relay {
                 self.past.deeds.partition_point(|done| done.at.0 <= copied)
             }
         };
-        // Another life of its database begins, but for a loss that it does not know of.
+        // Start a new epoch, unless the relay is unaware of the loss.
         if !matches!(what, RelayLoss::Last(_)) {
             self.epoch = Epoch::from_bytes(self.dice.bytes());
         }

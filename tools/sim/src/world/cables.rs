@@ -1,4 +1,4 @@
-//! Connections: what is on its way, and what goes wrong with it.
+//! Simulated connections: packets in flight and connection failures.
 
 use core::net::SocketAddr;
 use core::time::Duration;
@@ -21,31 +21,31 @@ use crate::plan::WireKind;
 use crate::time::{Moment, SECOND};
 use crate::violation::{Holds, Violation};
 
-/// How long a dial waits for an answer that never comes.
+/// Timeout for an unanswered dial.
 const DIAL_TIMEOUT_MS: u64 = 3 * SECOND;
-/// Bytes that a record adds to what it carries, and how much it carries.
+/// Per-record overhead and payload size, in bytes.
 const RECORD_OVERHEAD: usize = 18;
 const RECORD_BYTES: usize = 16 * 1024;
 
-/// A device's end of one TCP connection; the machine's link id is its number.
+/// A TCP connection. Its number is the state machine's link id.
 pub(super) struct Cable {
-    /// The one that dialled comes first.
+    /// The two endpoints, initiator first.
     ends: [End; 2],
-    /// From each end to the other.
+    /// The outgoing direction of each endpoint.
     ways: [Way; 2],
-    /// What mailbox proofs are bound to, where no link machine makes it.
+    /// Handshake hash for mailbox proofs, used when there is no link state machine to compute it.
     hash: [u8; 64],
     to: To,
     made: Moment,
-    /// It breaks after so many more packets.
+    /// Number of packets until the connection breaks.
     cut_after: Option<u32>,
 }
 
-/// What was dialled.
+/// The target of a dial.
 #[derive(Clone, Copy)]
 enum To {
     Address(SocketAddr),
-    /// The onion service of somebody.
+    /// A peer's onion service.
     Onion(OnionDial),
 }
 
@@ -57,7 +57,7 @@ impl To {
         }
     }
 
-    /// What the machine is told when the dial has ended.
+    /// Returns the input that reports the dial's result to the state machine.
     const fn dialled(self, reached: bool) -> Input {
         match self {
             Self::Address(address) => Input::Dialled { address, reached },
@@ -69,13 +69,13 @@ impl To {
 struct End {
     device: usize,
     wire: Wire,
-    /// The machine was told of it.
+    /// True once the state machine has been told that the link is up.
     up: bool,
-    /// Nothing comes in any more: it was closed, has broken, or its process ended.
+    /// True once it has closed or broken, or its process has stopped.
     gone: bool,
-    /// A look at the link machine's clock is due then.
+    /// Time of the link state machine's next tick.
     tick: Moment,
-    /// The instance at the other end, once that is known.
+    /// The remote instance, once known.
     peer: Option<InstanceId>,
 }
 
@@ -87,18 +87,18 @@ enum Wire {
 #[derive(Default)]
 struct Way {
     packets: VecDeque<Packet>,
-    /// When the last of them arrives.
+    /// Arrival time of the last packet.
     last: Moment,
-    /// Arrivals that a wall holds back.
+    /// Number of arrivals held back by a partition.
     held_back: usize,
-    /// Nothing gets through since then.
+    /// Time since which this direction has been blocked.
     blocked: Option<Moment>,
 }
 
 enum Packet {
-    /// Who dials: in place of a handshake.
+    /// The initiator's identity, in place of a handshake.
     Hello(PeerAuth),
-    /// Who was dialled, and lets the other in.
+    /// The responder's identity, sent when it admits the initiator.
     Welcome(PeerAuth),
     Frames(Vec<Frame>),
     Bytes(Vec<u8>),
@@ -107,7 +107,7 @@ enum Packet {
 }
 
 impl World {
-    /// A machine wants a connection.
+    /// Handles a state machine's request to dial an address.
     pub(super) fn dial(&mut self, device: usize, address: SocketAddr) {
         let wait = match self.who_answers(device, address) {
             Some(to) => {
@@ -120,7 +120,7 @@ impl World {
         self.queue.add(self.now + wait, Happening::Tell(device, Box::new(ended)));
     }
 
-    /// A machine wants a link with a contact's onion service.
+    /// Handles a state machine's request to dial a contact's onion service.
     pub(super) fn dial_over_tor(&mut self, device: usize, dial: OnionDial) {
         let to = To::Onion(dial);
         let other = whose(&dial.public).filter(|other| {
@@ -136,12 +136,12 @@ impl World {
         }
     }
 
-    /// Whether one of two devices has no network at all.
+    /// Returns true if either device has no network.
     fn is_offline(&self, a: usize, b: usize) -> bool {
         [a, b].iter().any(|device| self.devices[*device].network().is_none())
     }
 
-    /// Whether nothing gets from one end of a connection to the other.
+    /// Returns true if no packets get from one end of a connection to the other.
     fn is_cut_off(&self, to: To, from: usize, other: usize) -> bool {
         match to {
             To::Address(_) => self.is_blocked(from, other),
@@ -201,7 +201,7 @@ impl World {
         self.queue.add(self.now + within, Happening::Look(id));
         self.queue.add(self.now + LINK_LIFE_MAX, Happening::Look(id));
         match self.plan.wire {
-            // A handshake takes two more ways than its last message.
+            // A handshake takes one more round trip before its last message.
             WireKind::Frames => {
                 let delay = self.latency() + self.latency();
                 self.put(id, 0, Packet::Hello(hello), delay);
@@ -210,7 +210,7 @@ impl World {
         }
     }
 
-    /// What a machine wants of its links, in order.
+    /// Executes a state machine's link actions, in order.
     pub(super) fn act(&mut self, device: usize, actions: Vec<LinkAction>) -> Holds {
         let mut open: Option<(u64, Vec<Frame>)> = None;
         for action in actions {
@@ -301,8 +301,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether an envelope that goes to somebody who is not its recipient has the
-    /// ttl that it may have.
+    /// Checks the TTL of an envelope sent to a peer other than its recipient.
     fn judge_spread(&mut self, device: usize, id: u64, msg: &Msg) -> Holds {
         let Ok(envelope) = Envelope::parse(msg.envelope.as_slice().to_vec()) else {
             return Ok(());
@@ -315,7 +314,7 @@ impl World {
         self.ledger.spread(giver, to, &envelope.id(), msg.ttl)
     }
 
-    /// Puts frames on their way.
+    /// Transmits frames.
     fn carry_away(&mut self, id: u64, side: usize, frames: Vec<Frame>) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
         match &mut cable.ends[side].wire {
@@ -332,7 +331,7 @@ impl World {
         }
     }
 
-    /// Puts what a link machine has to say on its way.
+    /// Transmits a link state machine's pending output.
     fn flush(&mut self, id: u64, side: usize) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
         let device = &self.devices[cable.ends[side].device];
@@ -362,7 +361,7 @@ impl World {
         self.queue.add(at, Happening::Arrive { cable: id, from });
     }
 
-    /// The next packet of a way is there, unless something stands in between.
+    /// Delivers the next packet in one direction, unless that direction is blocked.
     pub(super) fn arrive(&mut self, id: u64, from: usize) -> Result<(), Violation> {
         let Some(cable) = self.cables.get(&id) else { return Ok(()) };
         let (sender, receiver) = (cable.ends[from].device, cable.ends[1 - from].device);
@@ -454,7 +453,7 @@ impl World {
         (end.up, end.peer) = (true, Some(peer.instance_id));
         self.ways_touched = true;
         let device = end.device;
-        // Those who are linked over Tor alone hear each other's beacons.
+        // Devices linked only over Tor still receive each other's beacons.
         if let To::Address(_) = to {
             *self.devices[device].linked.entry(peer.instance_id).or_default() += 1;
         }
@@ -468,7 +467,7 @@ impl World {
         let mailboxes: Vec<MailboxKey> = self.owners.keys().copied().collect();
         if let Some(liar) = &mut self.devices[device].liar {
             let junk = liar.greet(link, &mailboxes);
-            // A liar is held to nothing.
+            // Byzantine devices are exempt from the checks.
             let _anything = self.act(device, junk);
         }
     }
@@ -481,7 +480,7 @@ impl World {
         }
     }
 
-    /// This end is no more; its machine is told if it knew of it.
+    /// Closes one endpoint, and notifies its state machine if that knew of the link.
     fn end(&mut self, id: u64, side: usize) {
         let Some(cable) = self.cables.get_mut(&id) else { return };
         let to = cable.to;
@@ -516,7 +515,7 @@ impl World {
         }
     }
 
-    /// The other end hears that this one is no more, if it can.
+    /// Sends a FIN to the other endpoint.
     fn say_end(&mut self, id: u64, side: usize) {
         let delay = self.latency();
         self.put(id, side, Packet::Fin, delay);
@@ -533,7 +532,7 @@ impl World {
         self.end(id, 1);
     }
 
-    /// Timeouts of a connection: authentication, silence, age.
+    /// Checks a connection's timeouts: authentication, idle time and age.
     pub(super) fn look(&mut self, id: u64) {
         let Some(cable) = self.cables.get(&id) else { return };
         let age = self.now.since(cable.made);
@@ -555,7 +554,7 @@ impl World {
                     silent || old || (late && !end.up)
                 }
                 Wire::Bytes(connection) => {
-                    // The other end's looks are its own, or there would be ever more.
+                    // Skip an endpoint that is not due, or the scheduled checks would multiply.
                     if end.tick > self.now {
                         continue;
                     }
@@ -571,8 +570,8 @@ impl World {
         }
     }
 
-    /// Walls or places have changed: what now gets through goes on, what does not
-    /// dies in a while.
+    /// Re-evaluates connections after partitions or networks have changed: unblocked ones resume,
+    /// and blocked ones time out later.
     pub(super) fn ways_changed(&mut self) {
         self.ways_touched = true;
         let ids: Vec<u64> = self.cables.keys().copied().collect();
@@ -603,8 +602,8 @@ impl World {
         }
     }
 
-    /// A device's process has ended, or its network has gone: what it had open is
-    /// gone. Whether others hear of it at once.
+    /// Drops a device's connections after its process stopped or its network went away. `how`
+    /// determines whether peers notice immediately.
     pub(super) fn lose_links(&mut self, device: usize, how: Loss) {
         let ids: Vec<u64> = self.cables.keys().copied().collect();
         for id in ids {
@@ -616,7 +615,7 @@ impl World {
                 }
                 Loss::Silent => {
                     self.end(id, side);
-                    // As behind a wall: nothing comes from there any more.
+                    // Like a partition: no more packets arrive from this side.
                     if let Some(cable) = self.cables.get_mut(&id) {
                         cable.ways[side].packets.clear();
                         cable.ways[side].blocked.get_or_insert(self.now);
@@ -627,11 +626,11 @@ impl World {
         }
     }
 
-    /// A device is awake again and looks at its connections.
+    /// Checks all connections of a device that has resumed from a suspend.
     pub(super) fn look_at_all(&mut self, device: usize) {
         for id in self.cables.keys().copied().collect::<Vec<_>>() {
             if let Some(side) = self.side_of(device, id) {
-                // What its link machine waited for may be over.
+                // The link state machine's deadline may have passed.
                 if let Some(cable) = self.cables.get_mut(&id) {
                     cable.ends[side].tick = self.now;
                 }
@@ -640,7 +639,7 @@ impl World {
         }
     }
 
-    /// One of the connections that there are breaks after so many more packets.
+    /// Makes the `nth` connection break after `after` more packets.
     pub(super) fn cut(&mut self, nth: u64, after: u32) {
         let count = self.cables.len() as u64;
         let Some(nth) = nth.checked_rem(count) else { return };
@@ -650,7 +649,7 @@ impl World {
         }
     }
 
-    /// Whether a connection stands between two devices, and lets packets through.
+    /// Returns true if two devices have an established connection that passes packets.
     pub(super) fn is_linked(&self, a: usize, b: usize) -> bool {
         self.cables.values().any(|cable| {
             let [first, second] = &cable.ends;
@@ -667,16 +666,16 @@ impl World {
     }
 }
 
-/// How a device's links end.
+/// The way a device's links end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Loss {
-    /// The other ends are told.
+    /// Peers are notified.
     Heard,
-    /// Nobody is.
+    /// Peers are not notified.
     Silent,
 }
 
-/// What comes through of a packet on a connection that breaks.
+/// Truncates a packet to the half that gets through on a breaking connection.
 fn halve(packet: &mut Packet) {
     match packet {
         Packet::Frames(frames) => frames.truncate(frames.len() / 2),

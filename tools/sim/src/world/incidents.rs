@@ -1,4 +1,4 @@
-//! What happens to people and their devices, and how it ends.
+//! Execution of a plan's incidents, and the healing phase that ends them.
 
 use tortalk_api::protocol::Request;
 use tortalk_mesh::{Input, Read as _, Standing};
@@ -10,7 +10,7 @@ use crate::plan::{CrashPoint, Incident, RelayLoss};
 use crate::time::{HOUR, Moment};
 use crate::violation::Violation;
 
-/// Where everybody is in the end.
+/// The network in which all devices meet at the end.
 const MEETING_PLACE: usize = 0;
 
 impl World {
@@ -65,7 +65,7 @@ impl World {
             Incident::PutBack { device } => self.put_back(device)?,
             Incident::ChangeStorageKey { device } => self.change_storage_key(device)?,
             Incident::RelayClock { relay, offset_ms } => {
-                // As RLY-71 has it.
+                // As required by RLY-71.
                 let before = self.relays[relay].clock_offset_ms;
                 self.relays[relay].clock_offset_ms = offset_ms;
                 if before.abs_diff(offset_ms) > HOUR {
@@ -100,14 +100,14 @@ impl World {
             return;
         }
         self.devices[device].place = place;
-        // Links end with the address that they rest on.
+        // Links die with the address they are bound to.
         self.lose_links(device, Loss::Silent);
         self.ways_changed();
         self.lose_calls(device);
         self.address_up(device);
     }
 
-    /// Its connections are bound to the address that is gone; nobody else is told.
+    /// Gives a device a new address. Its connections die without the peers being notified.
     fn renumber(&mut self, device: usize) {
         let lease = &mut self.devices[device].lease;
         *lease = lease.wrapping_add(1);
@@ -116,7 +116,7 @@ impl World {
         self.address_up(device);
     }
 
-    /// The machine and the driver notice that there is a network again.
+    /// Notifies the state machine and the driver that a network is available again.
     pub(super) fn address_up(&mut self, device: usize) {
         if self.devices[device].network().is_some() {
             self.tell(device, Input::AddressUp);
@@ -170,7 +170,7 @@ impl World {
         }
     }
 
-    /// All faults end, and everybody meets.
+    /// Ends all failures and moves all devices into one network.
     pub(super) fn heal(&mut self) -> Result<(), Violation> {
         self.note(format_args!("healed"));
         self.walls.clear();
@@ -198,8 +198,8 @@ impl World {
         Ok(())
     }
 
-    /// Who blocks whom, by what their stores say: an order to let somebody in
-    /// again may have been lost with a commit.
+    /// Returns the blocked contacts according to each store, because an unblock command may have
+    /// been lost with a commit.
     fn blocked(&self) -> Vec<(usize, IdentityKey)> {
         let blocked = |device: &Device| {
             let contacts = device.core()?.store().contacts().ok()?;

@@ -1,5 +1,4 @@
-//! What happens to whole devices and profiles: sleep, copies, and copies that are
-//! put back.
+//! Incidents that affect a whole device or profile: suspend, backup and restore.
 
 use tortalk_mesh::Read as _;
 
@@ -7,12 +6,12 @@ use super::{Happening, World};
 use crate::time::{Moment, SECOND};
 use crate::violation::Violation;
 
-/// How long a process is off while its profile is copied or replaced.
+/// Downtime of a process while its profile is backed up or restored.
 const OFF_MS: u64 = SECOND;
 
 impl World {
-    /// A device sleeps. Its links stay until somebody who is awake misses it, which
-    /// it hears when it wakes up.
+    /// Suspends a device. Its links stay up until a running peer times out, which the device
+    /// notices on resume.
     pub(super) fn sleep(&mut self, device: usize, ms: u64, counted: bool) {
         if !self.devices[device].is_on() || self.devices[device].asleep {
             return;
@@ -28,7 +27,7 @@ impl World {
         if !counted {
             one.clock.leave_out(ms);
         }
-        // It may have been switched off and on meanwhile.
+        // It may have been restarted meanwhile.
         if !core::mem::take(&mut one.asleep) {
             return;
         }
@@ -47,7 +46,7 @@ impl World {
         self.devices[device].copy().map_err(|broken| broken.by(at, Some(device)))
     }
 
-    /// What was there since the copy is gone, and the ledger knows it.
+    /// Restores a backup, and records in the ledger that later data is lost.
     pub(super) fn put_back(&mut self, device: usize) -> Result<(), Violation> {
         self.switch_off(device);
         let at = self.now;

@@ -1,5 +1,4 @@
-//! Between devices and relays: connections that come and go, and what is on its
-//! way on them, in order.
+//! Connections between devices and relays, with in-order delivery.
 
 use std::collections::BTreeMap;
 
@@ -12,19 +11,18 @@ use crate::relay::{Answers, CallId};
 use crate::time::{MINUTE, Moment, SECOND};
 use crate::violation::Violation;
 
-/// A relay that cannot be reached is tried again after so long, and after twice
-/// that and so on.
+/// Initial backoff for an unreachable relay; it doubles on each attempt.
 const AGAIN_FIRST_MS: u64 = SECOND;
 const AGAIN_LAST_MS: u64 = MINUTE;
-/// A call that came to nothing takes so long.
+/// Duration of a failed connection attempt.
 const DIAL_MS: u64 = 2 * SECOND;
 
-/// What devices have with relays.
+/// All relay connections and connection requests.
 #[derive(Default)]
 pub(super) struct Calls {
-    /// What each device wants, by relay.
+    /// Requested connections, by device and relay.
     wanted: BTreeMap<(usize, RelayKey), Wanted>,
-    /// Each call that is up.
+    /// Established connections.
     up: BTreeMap<CallId, Call>,
     next: u64,
 }
@@ -33,21 +31,21 @@ struct Wanted {
     relay: usize,
     call: Option<CallId>,
     wait: u64,
-    /// The driver rests until then.
+    /// End of the driver's backoff.
     rests_until: Moment,
-    /// Earlier tries of the same wish count for nothing.
+    /// Generation number; attempts with an earlier one are ignored.
     tries: u64,
 }
 
 struct Call {
     device: usize,
     relay: usize,
-    /// When the last thing arrives there, and here.
+    /// Latest arrival time at the relay and at the device.
     last: [Moment; 2],
 }
 
 impl World {
-    /// What a machine wants of relays, in order.
+    /// Executes a state machine's relay actions, in order.
     pub(super) fn act_on_relays(&mut self, device: usize, actions: Vec<RelayAction>) {
         for action in actions {
             let key = key_of(&action);
@@ -83,7 +81,7 @@ impl World {
         self.queue.add(at, Happening::CallRelay { device, key, tries });
     }
 
-    /// A device tries to reach a relay.
+    /// Attempts to connect a device to a relay.
     pub(super) fn call_relay(&mut self, device: usize, key: RelayKey, tries: u64) {
         let reachable = self.devices[device].network().is_some();
         let Some(wanted) = self.calls.wanted.get_mut(&(device, key)) else { return };
@@ -112,7 +110,7 @@ impl World {
         self.tell_callers(vec![(id, up)]);
     }
 
-    /// A try came to nothing, unless there was another one meanwhile.
+    /// Reports a failed attempt, unless a newer one has superseded it.
     pub(super) fn no_relay(&mut self, device: usize, key: RelayKey, tries: u64) {
         let wanted = self.calls.wanted.get(&(device, key));
         if wanted.is_some_and(|wanted| wanted.tries == tries && wanted.call.is_none()) {
@@ -121,13 +119,13 @@ impl World {
         }
     }
 
-    /// Whether a device's driver rests before it tries a relay again.
+    /// Returns true if the device's driver is backing off from this relay.
     pub(super) fn waits_to_call(&self, device: usize, key: RelayKey) -> bool {
         let wanted = self.calls.wanted.get(&(device, key));
         wanted.is_some_and(|wanted| wanted.call.is_none() && self.now < wanted.rests_until)
     }
 
-    /// Something of a device has come to its relay.
+    /// Delivers a device's request to the relay.
     pub(super) fn ask_relay(&mut self, id: CallId, action: RelayAction) -> Result<(), Violation> {
         let Some(call) = self.calls.up.get(&id) else { return Ok(()) };
         let (device, number) = (call.device, call.relay);
@@ -154,7 +152,7 @@ impl World {
         }
     }
 
-    /// Something of a relay has come to a device.
+    /// Delivers a relay's response to the device.
     pub(super) fn relay_says(&mut self, id: CallId, input: RelayInput) {
         let Some(call) = self.calls.up.get(&id) else { return };
         let device = call.device;
@@ -178,7 +176,7 @@ impl World {
         self.tell(device, Input::Relay(input));
     }
 
-    /// A device has lost its network: its calls end, and it tries again.
+    /// Drops the relay connections of a device that lost its network. The device then retries.
     pub(super) fn lose_calls(&mut self, device: usize) {
         let lost: Vec<CallId> = self
             .calls
@@ -192,7 +190,7 @@ impl World {
         }
     }
 
-    /// A device's process has ended: nobody wants anything any more.
+    /// Drops the relay connections and connection requests of a stopped process.
     pub(super) fn end_calls(&mut self, device: usize) {
         let keys: Vec<(usize, RelayKey)> =
             self.calls.wanted.keys().copied().filter(|(of, _)| *of == device).collect();
@@ -203,7 +201,7 @@ impl World {
         }
     }
 
-    /// Everybody's calls with a relay end.
+    /// Drops all connections to a relay.
     pub(super) fn lose_callers(&mut self, relay: usize) {
         let lost: Vec<CallId> = self
             .calls
@@ -217,7 +215,7 @@ impl World {
         }
     }
 
-    /// A device has a network again: it tries its relays now.
+    /// Retries a device's relays immediately, because it has a network again.
     pub(super) fn call_again(&mut self, device: usize) {
         let mut calls = Vec::new();
         for ((of, key), wanted) in &mut self.calls.wanted {
@@ -232,7 +230,7 @@ impl World {
         calls.into_iter().for_each(|call| self.queue.add(at, call));
     }
 
-    /// A call breaks: both ends lose it, and the device tries again.
+    /// Breaks a connection at both ends and schedules a retry.
     fn drop_call(&mut self, id: CallId) {
         let Some(call) = self.calls.up.remove(&id) else { return };
         self.relays[call.relay].hang_up(id);

@@ -1,27 +1,26 @@
-//! Whether a message could go on: what is true of people, networks and relays,
-//! whatever the machines believe.
+//! Determines whether a message could move, from the true state of users, networks and relays
+//! rather than from what the state machines believe.
 //!
-//! A message moves when a relay of its recipient's has it, and when its recipient
-//! has it. A way on is **open** to it at a moment when one of these holds:
+//! A message moves when it reaches one of its recipient's relays, and when it reaches its
+//! recipient. A route is **open** to it while one of these is true:
 //!
-//! - **A link.** A connection between sender and recipient stands, authenticated at
-//!   both ends, packets get through both ways, and the recipient deals with them.
-//! - **One network.** Both are in one network with nothing between them, so that such
-//!   a link could stand.
-//! - **To the relay.** The message is at no relay; the sender reaches one of the
-//!   recipient's, and that knows the recipient's mailbox, or the recipient reaches it
-//!   too and could register there; and a sealing key of the recipient's is valid that
-//!   the recipient has shown to anybody, or could show now.
-//! - **From the relay.** A relay has the message, and the recipient reaches it.
+//! - **Link.** Sender and recipient have a connection that is authenticated at both ends and passes
+//!   packets both ways, and the recipient processes them.
+//! - **Same network.** Both are in one network with no partition between them, so such a link is
+//!   possible.
+//! - **To the relay.** The message is at no relay; the sender reaches one of the recipient's
+//!   relays, which either knows the recipient's mailbox or is reachable by the recipient, who could
+//!   register; and the recipient has a valid sealing key that it has published or could publish
+//!   now.
+//! - **From the relay.** A relay has the message, and the recipient reaches that relay.
 //!
-//! Everybody who takes part is **at work**: a device is on and awake, can write to its
-//! disk, and its clock is right within an hour; a relay is up, with a clock that is
-//! right within an hour.
+//! All parties must be **operational**: a device is on, awake and able to write to its disk, a
+//! relay is up, and the clock of each is correct to within an hour.
 //!
-//! A device **reaches** a relay when it has a network and nothing but its machine
-//! keeps it from being connected: not while its driver waits before another try.
+//! A device **reaches** a relay when it has a network and only its state machine keeps it from
+//! being connected. That excludes the driver's backoff between attempts.
 //!
-//! People who carry for others open no way here: nobody can promise that they meet.
+//! Carriers do not count as a route, because nothing guarantees that they will meet.
 
 use tortalk_model::UnixMillis;
 
@@ -32,11 +31,11 @@ use crate::time::HOUR;
 use crate::violation::{Broken, Invariant, Violation};
 use crate::waits::Open;
 
-/// A clock that is wrong by less is right.
+/// Clock error up to which a clock counts as correct.
 const RIGHT_WITHIN_MS: u64 = HOUR;
 
 impl World {
-    /// Looks what is open now to each message that is not with its recipient.
+    /// Updates the open routes of each message that has not reached its recipient.
     pub(super) fn look_at_ways(&mut self) {
         self.note_shown_keys();
         let now = self.now;
@@ -49,7 +48,7 @@ impl World {
         }
     }
 
-    /// Whether no message lay still for too long.
+    /// Checks that no message stalled too long.
     pub(super) fn all_went_on(&self) -> Result<(), Violation> {
         let fates = self.ledger.order.iter().filter_map(|id| self.ledger.messages.get(id));
         for fate in fates {
@@ -64,12 +63,12 @@ impl World {
         Ok(())
     }
 
-    /// The relay that has a message for its recipient, and what is open to it.
+    /// Returns the relay that holds the message, if any, and the routes open to it.
     fn ways_of(&self, fate: &MessageFate) -> (Option<usize>, Open) {
         let (from, to) = (fate.from, fate.to);
         let at = self.relay_with(fate);
         if !self.is_at_work(to) {
-            // Nothing gets to them; it may still get to their relay.
+            // The recipient is unreachable, but their relay may not be.
             let other = at.is_none() && self.gets_to_a_relay(from, to);
             return (at, Open { link: false, other });
         }
@@ -84,7 +83,7 @@ impl World {
         (at, Open { link, other: near || by_relay })
     }
 
-    /// The relay that has a message for its recipient.
+    /// Returns the relay that holds the message for its recipient.
     pub(super) fn relay_with(&self, fate: &MessageFate) -> Option<usize> {
         let [_, mailbox] = self.devices[fate.to].mailboxes();
         let mut relays = self.plan.people[fate.to].relays.iter().copied();
@@ -118,14 +117,15 @@ impl World {
         one.is_up && right && self.is_at_work(device) && !self.waits_to_call(device, one.key())
     }
 
-    /// Until when the newest key of a device is valid, if it is now.
+    /// Returns the expiry of a device's newest key, if that key is currently valid.
     fn valid_key(&self, device: usize) -> Option<UnixMillis> {
         let (from, until) = self.devices[device].newest_key()?;
         let now = self.now.wall();
         (from <= now && now < until).then_some(until)
     }
 
-    /// Whoever reaches a relay of theirs, or has a link, shows their newest key there.
+    /// Marks the newest key as published for each device that reaches one of its relays or has a
+    /// link.
     fn note_shown_keys(&mut self) {
         for device in 0..self.devices.len() {
             let mut relays = self.plan.people[device].relays.iter();

@@ -1,4 +1,4 @@
-//! Which part of the unsynced operations a crash has left.
+//! Selection of the unsynced operations that survive a crash.
 
 use core::fmt;
 use core::str::FromStr;
@@ -9,46 +9,46 @@ use super::disk::{Fate, borders, is_of_folder};
 use super::log::Op;
 use crate::Seeded;
 
-/// One way in which it can have gone. Numbers count the pending operations.
+/// One possible result of a crash. Operations are identified by their index among the pending ones.
 ///
-/// Its text names it on the command line: `without-3`.
+/// Its text form is its command-line name, such as `without-3`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Choice {
-    /// All of them are there: the log was cut.
+    /// All survive: the log is simply cut.
     All,
-    /// None.
+    /// None survive.
     Nothing,
-    /// Names and lengths, and none of the bytes.
+    /// Names and lengths survive, but no data.
     Grown,
-    /// All but this one.
+    /// All but this one survive.
     Without(usize),
-    /// All but this one, for which the file has grown.
+    /// All but this one survive, and the file is extended for it.
     Hole(usize),
-    /// Names, and this one write alone.
+    /// Only directory operations and this one write survive.
     Only(usize),
-    /// All, of the last write the first bytes alone.
+    /// All survive, but only the first bytes of the last write.
     Head(usize),
-    /// The same, and the file has grown for the rest.
+    /// The same, and the file is extended for the rest.
     HeadGrown(usize),
-    /// All, of the last write all but the first bytes.
+    /// All survive, except the first bytes of the last write.
     Tail(usize),
-    /// A part of them, some of them torn, in another order, by this number.
+    /// A random subset survives, partly torn and reordered, seeded by this number.
     Random(u64),
 }
 
-/// What the table counts.
+/// The category of a variant in the summary table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
     /// A cut between two operations, or back to the last sync.
     Cut,
-    /// A write is there in part.
+    /// A partial write.
     Torn,
-    /// Something is missing before something that is there.
+    /// An operation is missing although a later one survived.
     Reordered,
 }
 
 impl Choice {
-    /// All choices for these operations; `subsets` random ones.
+    /// Returns all variants for these operations, including `subsets` random ones.
     pub(crate) fn all(pending: &[&Op], subsets: u64) -> Vec<Self> {
         let mut choices = vec![Self::All, Self::Nothing];
         if pending.is_empty() {
@@ -71,7 +71,7 @@ impl Choice {
         choices
     }
 
-    /// Those that are looked at everywhere.
+    /// Returns the few variants that are checked at every cut.
     pub(crate) fn few(pending: &[&Op]) -> Vec<Self> {
         let mut choices = vec![Self::All, Self::Nothing];
         let borders = pending.last().map(|last| borders(last)).unwrap_or_default();
@@ -81,8 +81,8 @@ impl Choice {
         choices
     }
 
-    /// What becomes of each operation, in the order in which they take effect.
-    /// `seed` and the cut decide what is random.
+    /// Returns the outcome of each operation, in the order they take effect. `seed` and `cut` seed
+    /// the random variants.
     pub(crate) fn fates(self, pending: &[&Op], seed: u64, cut: usize) -> Vec<(usize, Fate)> {
         let last = pending.len().wrapping_sub(1);
         let each = |fate: &dyn Fn(usize) -> Fate| {
@@ -107,7 +107,7 @@ impl Choice {
         }
     }
 
-    /// What it counts as.
+    /// Returns its category.
     pub(crate) const fn kind(self) -> Kind {
         match self {
             Self::All | Self::Nothing | Self::Grown => Kind::Cut,
@@ -117,8 +117,8 @@ impl Choice {
     }
 }
 
-/// Any part of the operations. Names keep their order, as file systems keep it;
-/// nothing else does.
+/// Samples a subset of the operations. Only directory operations keep their order, as on real file
+/// systems.
 fn random(pending: &[&Op], seed: u64, cut: usize, number: u64) -> Vec<(usize, Fate)> {
     let mut seeded = Seeded::from_bytes(format!("{seed}/{cut}/{number}").as_bytes());
     let mut below = |limit: usize| {
@@ -137,7 +137,7 @@ fn random(pending: &[&Op], seed: u64, cut: usize, number: u64) -> Vec<(usize, Fa
             }
             _ => Fate::Lost,
         };
-        // A name has no length.
+        // Directory operations have no length.
         let named = if fate == Fate::Grown { Fate::Whole } else { fate };
         fates.push((at, if is_of_folder(op) { named } else { fate }));
     }

@@ -1,20 +1,19 @@
-//! What is durable at a moment, and what may be.
+//! Model of a disk's durable and pending data.
 
 use std::collections::BTreeMap;
 
 use super::log::{FileId, Op};
 
-/// The part of a disk that a device writes at once.
+/// The unit that a device writes atomically.
 pub(crate) const SECTOR: usize = 512;
 
-/// A folder's files by name.
+/// A directory's files, by name.
 pub(crate) type Image = BTreeMap<String, Vec<u8>>;
 
-/// A disk between two operations.
+/// The disk state between two operations.
 ///
-/// A sync of a file makes durable what was written to it before, and a sync of
-/// the folder the names that were made, moved or removed before. Neither does
-/// the other's work, though most file systems do some of it.
+/// Syncing a file makes its earlier writes durable. Syncing the directory makes earlier creations,
+/// renames and removals durable. Neither implies the other, although most file systems give more.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Disk<'l> {
     names: BTreeMap<String, FileId>,
@@ -22,25 +21,25 @@ pub(crate) struct Disk<'l> {
     pending: Vec<&'l Op>,
 }
 
-/// What became of an operation that was not synced.
+/// The outcome of an unsynced operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fate {
-    /// It is there.
+    /// It survived.
     Whole,
-    /// It is not.
+    /// It was lost.
     Lost,
-    /// The file has grown for it, and holds zeros there.
+    /// The file was extended for it, with zeros.
     Grown,
-    /// Only so many of its first bytes are there.
+    /// Only this many leading bytes survived.
     Head(usize),
-    /// The same, and the file has grown for the rest.
+    /// The same, and the file was extended for the rest.
     HeadGrown(usize),
-    /// All but so many of its first bytes are there.
+    /// All but this many leading bytes survived.
     Tail(usize),
 }
 
 impl<'l> Disk<'l> {
-    /// The next operation is done.
+    /// Applies the next operation.
     pub(crate) fn push(&mut self, op: &'l Op) {
         let now = |pending: &Op| match (op, pending) {
             (Op::Sync { file }, Op::Write { file: of, .. } | Op::Truncate { file: of, .. }) => {
@@ -61,14 +60,13 @@ impl<'l> Disk<'l> {
         }
     }
 
-    /// What was not synced, in order.
+    /// Returns the unsynced operations, in order.
     pub(crate) fn pending(&self) -> &[&'l Op] {
         &self.pending
     }
 
-    /// The folder when the power comes back: what is durable, and then of the
-    /// pending operations those with these numbers, in this order, as far as
-    /// their fate goes.
+    /// Returns the directory after a power loss: the durable state, plus the listed pending
+    /// operations, applied in order with their outcomes.
     pub(crate) fn image(&self, fates: &[(usize, Fate)]) -> Image {
         let mut names = self.names.clone();
         let mut files = self.files.clone();
@@ -82,13 +80,12 @@ impl<'l> Disk<'l> {
     }
 }
 
-/// Whether an operation changes names and not bytes.
+/// Returns true if an operation changes directory entries rather than file data.
 pub(crate) fn is_of_folder(op: &Op) -> bool {
     matches!(op, Op::Create { .. } | Op::Unlink { .. } | Op::Rename { .. })
 }
 
-/// Where a write can be torn: how many of its first bytes lie before a border of
-/// sectors.
+/// Returns the offsets within a write at which it can tear: its sector boundaries.
 pub(crate) fn borders(op: &Op) -> Vec<usize> {
     let Op::Write { offset, bytes, .. } = op else { return Vec::new() };
     let first = SECTOR - offset % SECTOR;

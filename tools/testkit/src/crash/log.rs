@@ -1,95 +1,95 @@
-//! What strace wrote, as operations on the files of one folder.
+//! Parses strace output into operations on the files of one directory.
 //!
-//! A call that touches the folder and is not known here is an error: what the
-//! model does not know it must not pass over.
+//! An unknown system call that touches the directory is an error: the model must not ignore what it
+//! does not understand.
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::Problem;
 
-/// The longest string that strace shows; a write of more is an error.
+/// Maximum string length that strace prints; a longer write is an error.
 pub(crate) const STRING_MAX: &str = "1048576";
 
-/// The calls that are recorded. Those with a question mark are not on every
-/// machine.
+/// The traced system calls. Those with a question mark do not exist on every platform.
 pub(crate) const CALLS: &str = "?open,openat,?openat2,?creat,close,?dup,?dup2,?dup3,\
     write,writev,pwrite64,pwritev,?pwritev2,ftruncate,truncate,fallocate,\
     fsync,fdatasync,sync_file_range,sync,syncfs,\
     ?unlink,unlinkat,?rename,?renameat,renameat2,?link,linkat,?symlink,symlinkat,\
     ?mkdir,mkdirat,?rmdir,mmap,copy_file_range,sendfile,splice,?io_uring_enter";
 
-/// A file by its number, which a name can lose and another one get.
+/// A file's identity, independent of its name, like an inode number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct FileId(pub usize);
 
-/// What was done to the folder.
+/// An operation on the directory or one of its files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Op {
-    /// A new, empty file.
+    /// An empty file was created.
     Create {
         /// Its name.
         name: String,
-        /// Its number.
+        /// Its id.
         file: FileId,
     },
-    /// A name is gone.
+    /// A name was removed.
     Unlink {
-        /// Which.
+        /// The name.
         name: String,
     },
-    /// A name is another one.
+    /// A file was renamed.
     Rename {
-        /// Before.
+        /// The old name.
         from: String,
-        /// After.
+        /// The new name.
         to: String,
     },
     /// Bytes were written.
     Write {
-        /// Where to.
+        /// The file.
         file: FileId,
-        /// From which byte on.
+        /// The byte offset.
         offset: usize,
-        /// What.
+        /// The data.
         bytes: Vec<u8>,
     },
-    /// A file has another length: shorter, or zeros at its end.
+    /// A file was truncated, or extended with zeros.
     Truncate {
-        /// Which.
+        /// The file.
         file: FileId,
-        /// In bytes.
+        /// The new length, in bytes.
         len: usize,
     },
-    /// All that was written to a file is durable.
+    /// A file was synced, making all its writes durable.
     Sync {
-        /// Which.
+        /// The file.
         file: FileId,
     },
-    /// All names are durable.
+    /// The directory was synced, making all names durable.
     SyncFolder,
 }
 
 /// One line of the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Entry {
-    /// Something was done.
+    /// A file operation.
     Op(Op),
-    /// Something was said.
+    /// A marker written by the program.
     Note(String),
 }
 
 /// A recorded run, in order.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Log {
-    /// What happened.
+    /// The operations and markers.
     pub(crate) entries: Vec<Entry>,
 }
 
-/// Reads a trace of [`CALLS`] made with `-f -y -x` about a folder that was empty.
+/// Parses a trace of [`CALLS`], made with `-f -y -x`, for a directory that started empty.
 ///
 /// # Errors
-/// When a line is not understood, or a call is not part of the model.
+///
+/// If a line cannot be parsed or a call is not modelled.
 pub(crate) fn parse(trace: &str, folder: &Path) -> Result<Log, Problem> {
     let folder = folder.to_str().ok_or("the folder's name is no text")?;
     let mut reader = Reader { folder, ..Reader::default() };
@@ -104,14 +104,14 @@ pub(crate) fn parse(trace: &str, folder: &Path) -> Result<Log, Problem> {
     Ok(Log { entries: reader.entries })
 }
 
-/// What a descriptor stands for.
+/// The target of a file descriptor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Target {
     File(FileId),
     Folder,
-    /// The index of SQLite's log: shared memory with a name. It is mapped, never
-    /// synced, and made anew by whoever opens the database first, so a loss of
-    /// power may leave anything in it (see `Disk::image`).
+    /// SQLite's WAL index, which is named shared memory. It is mapped, never synced, and rebuilt by
+    /// the first process to open the database, so a power loss may leave anything in it (see
+    /// `Disk::image`).
     Shared,
 }
 
@@ -121,14 +121,14 @@ struct Reader<'a> {
     entries: Vec<Entry>,
     names: BTreeMap<String, FileId>,
     open: BTreeMap<i64, Target>,
-    /// Where a plain `write` would go; none of ours seeks.
+    /// Number of files created so far, used for the next file id.
     files: usize,
 }
 
 impl Reader<'_> {
     fn read(&mut self, call: &Call<'_>) -> Result<(), Problem> {
         match call.name {
-            // The diary.
+            // A commit marker.
             "write" if call.descriptor(0) == Some(1) => {
                 let text = String::from_utf8(call.string(1)?).map_err(|_| "no text")?;
                 for line in text.lines() {
@@ -145,8 +145,7 @@ impl Reader<'_> {
             _ if !call.text.contains(self.folder) => return Ok(()),
             _ => {}
         }
-        // What failed has changed nothing; a sync that failed is a fault of the
-        // machine and not of the store.
+        // A failed call changes nothing. A failed sync is a problem of the host, not of the store.
         if call.result < 0 {
             return if call.name.contains("sync") { Err("it failed".into()) } else { Ok(()) };
         }
@@ -157,7 +156,7 @@ impl Reader<'_> {
                 Target::File(file) => self.push(Op::Truncate { file, len: call.number(1)? }),
                 _ => Ok(()),
             },
-            // The calls of a disk that lies return and do nothing.
+            // Injected syncs simulate a lying disk: they succeed and do nothing.
             "fsync" | "fdatasync" if call.injected => Ok(()),
             "fsync" | "fdatasync" => match self.target(call)? {
                 Target::File(file) => self.push(Op::Sync { file }),
@@ -168,7 +167,7 @@ impl Reader<'_> {
             "unlinkat" => self.unlinked(call.string(1)?),
             "rename" => self.renamed(call.string(0)?, call.string(1)?),
             "renameat" | "renameat2" => self.renamed(call.string(1)?, call.string(3)?),
-            // Everything that must survive is written by calls, never by a map.
+            // All data that must survive is written with system calls, never through a mapping.
             "mmap" if call.of_shared_memory() || !call.text.contains("PROT_WRITE") => Ok(()),
             "mmap" if call.text.contains("MAP_PRIVATE") => Ok(()),
             _ => Err("the model does not know this call".into()),
@@ -180,7 +179,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// A path's name in the folder; an empty one for the folder itself.
+    /// Returns a path's name within the directory; empty for the directory itself.
     fn name(&self, path: Vec<u8>) -> Result<Option<String>, Problem> {
         let path = String::from_utf8(path).map_err(|_| "a path that is no text")?;
         let Some(rest) = path.strip_prefix(self.folder) else { return Ok(None) };
@@ -227,7 +226,7 @@ impl Reader<'_> {
     fn written(&mut self, call: &Call<'_>) -> Result<(), Problem> {
         let Target::File(file) = self.target(call)? else { return Ok(()) };
         let mut bytes = call.string(1)?;
-        // A write may take less than it was given.
+        // The write may have been short.
         bytes.truncate(usize::try_from(call.result).unwrap_or(0));
         self.push(Op::Write { file, offset: call.number(3)?, bytes })
     }
@@ -250,7 +249,7 @@ impl Reader<'_> {
     }
 }
 
-/// One call of the trace.
+/// One system call in the trace.
 #[derive(Debug)]
 struct Call<'a> {
     text: &'a str,
@@ -261,7 +260,7 @@ struct Call<'a> {
 }
 
 impl<'a> Call<'a> {
-    /// `PID name(arguments) = result`; `None` for what is no call.
+    /// Parses `PID name(arguments) = result`. Returns `None` if the line is not a call.
     fn of(line: &'a str) -> Result<Option<Self>, Problem> {
         let text = line.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start();
         if text.is_empty() || text.starts_with("+++") {
@@ -275,7 +274,7 @@ impl<'a> Call<'a> {
         let injected = result.ends_with("(INJECTED)");
         let number = result.split(|c: char| !(c.is_ascii_digit() || c == '-' || c == 'x')).next();
         let number = number.unwrap_or_default();
-        // An address, which a map returns.
+        // An address, as returned by mmap.
         let result = if number.starts_with("0x") { Ok(0) } else { number.parse() };
         let result = result.map_err(|_| format!("the result {number} is no number"))?;
         Ok(Some(Self { text, name, arguments, result, injected }))
@@ -285,7 +284,7 @@ impl<'a> Call<'a> {
         self.arguments.get(index).copied().ok_or_else(|| format!("there is no argument {index}"))
     }
 
-    /// `5</path>` is 5.
+    /// Parses a descriptor argument: `5</path>` is 5.
     fn descriptor(&self, index: usize) -> Option<i64> {
         let number = self.argument(index).ok()?.split('<').next()?;
         number.parse().ok()
@@ -299,7 +298,7 @@ impl<'a> Call<'a> {
     fn string(&self, index: usize) -> Result<Vec<u8>, Problem> {
         let text = self.argument(index)?;
         let inside = text.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
-        // What strace has cut has three dots behind the quote.
+        // strace marks a truncated string with three dots after the quote.
         unescape(inside.ok_or("a string that was cut")?).ok_or_else(|| "no escape".into())
     }
 
@@ -308,8 +307,8 @@ impl<'a> Call<'a> {
     }
 }
 
-/// Splits what is behind the opening bracket into arguments and result. Quoted
-/// strings may hold anything, quotes with a backslash in front included.
+/// Splits the text after the opening parenthesis into arguments and result. Quoted strings may
+/// contain anything, including escaped quotes.
 fn split(rest: &str) -> Option<(Vec<&str>, &str)> {
     let bytes = rest.as_bytes();
     let (mut arguments, mut start, mut at, mut quoted) = (Vec::new(), 0, 0, false);

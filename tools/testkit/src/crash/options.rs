@@ -1,4 +1,4 @@
-//! What the program is asked to do.
+//! Command-line options.
 
 use std::path::PathBuf;
 
@@ -10,19 +10,19 @@ pub(crate) enum Mode {
     Sweep(Options),
 }
 
-/// How much is swept.
+/// Options for a sweep.
 #[derive(Debug, Clone)]
 pub(crate) struct Options {
-    /// Of how many cuts one is swept with all choices. At the others all operations
-    /// since the last sync are there, or none, or the last one is torn in two.
+    /// One cut in this many is checked with all variants. The others get three: all unsynced
+    /// operations survive, none do, or the last is torn in two.
     pub(crate) every: usize,
-    /// Random choices at such a cut.
+    /// Number of random variants at such a cut.
     pub(crate) subsets: u64,
-    /// What these depend on.
+    /// Seed for the random variants.
     pub(crate) seed: u64,
-    /// One cut and choice alone.
+    /// Check only this cut and variant.
     pub(crate) only: Option<(usize, Choice)>,
-    /// Where that folder is laid, to stay: as the crash left it.
+    /// Directory in which to keep that image, as the crash left it.
     pub(crate) keep: Option<PathBuf>,
 }
 
@@ -33,8 +33,7 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Reads `--every N --subsets N --seed N --only CUT/CHOICE --keep FOLDER`, or
-    /// `--work FOLDER`.
+    /// Parses `--every N --subsets N --seed N --only CUT/CHOICE --keep FOLDER`, or `--work FOLDER`.
     pub(crate) fn parse(arguments: impl Iterator<Item = String>) -> Result<Mode, Problem> {
         let mut arguments = arguments;
         let (mut options, mut work) = (Self::default(), None);

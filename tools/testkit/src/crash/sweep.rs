@@ -1,4 +1,4 @@
-//! All moments and choices.
+//! The sweep over all crash points and variants.
 
 use core::fmt;
 use std::collections::BTreeMap;
@@ -15,19 +15,17 @@ use super::options::Options;
 use super::{NOTHING, Problem, Subject};
 use crate::folder_in_memory;
 
-/// An image is in memory once for each thread; what is larger is a mistake of the
-/// workload.
+/// Each thread holds one image in memory; a larger one indicates a bug in the workload.
 const IMAGE_BYTES_MAX: usize = 64 * 1024 * 1024;
-/// Failures that are told one by one.
+/// Number of failures reported individually.
 const TOLD_MAX: usize = 5;
-/// After so many the sweep ends: the store is broken, and that was to be found.
+/// The sweep stops after this many failures, since the store is clearly broken.
 const FAILURES_MAX: usize = 100;
-/// Fewer operations or commits would mean that the log does not show what it is
-/// read for.
+/// Fewer operations or commits would mean that the log did not capture the workload.
 const OPS_MIN: usize = 100;
 const COMMITS_MIN: u64 = 10;
 
-/// What was found.
+/// The results of a sweep.
 #[derive(Debug, Default)]
 pub(crate) struct Summary {
     name: &'static str,
@@ -43,7 +41,7 @@ pub(crate) struct Summary {
     failures: Vec<Failure>,
 }
 
-/// A broken promise.
+/// A violated durability guarantee.
 #[derive(Debug)]
 struct Failure {
     cut: usize,
@@ -52,7 +50,7 @@ struct Failure {
 }
 
 impl Summary {
-    /// Whether every promise was kept.
+    /// Returns true if there were no failures.
     pub(crate) const fn holds(&self) -> bool {
         self.failures.is_empty()
     }
@@ -94,22 +92,22 @@ impl fmt::Display for Summary {
     }
 }
 
-/// What is to hold at a cut: the content after one of these commits.
+/// The commits whose content is acceptable after a crash at a cut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Bounds {
-    /// The last commit that was promised.
+    /// The last acknowledged commit.
     promised: u64,
-    /// The last one that was begun.
+    /// The last commit that was started.
     begun: u64,
 }
 
-/// A log that was understood.
+/// A log, indexed for sweeping.
 #[derive(Debug)]
 struct Run<'l> {
     ops: Vec<&'l Op>,
-    /// Before each operation, and after the last.
+    /// The bounds before each operation and after the last.
     bounds: Vec<Bounds>,
-    /// After each commit; before the first, nothing.
+    /// The content after each commit, starting with the empty store.
     contents: Vec<&'l str>,
 }
 
@@ -151,7 +149,7 @@ impl<'l> Run<'l> {
         Ok(run)
     }
 
-    /// What is wrong with this content after a crash here, if anything is.
+    /// Returns a description of the failure if this content is not acceptable within `bounds`.
     fn judge(&self, found: &Result<String, Problem>, bounds: Bounds) -> Option<String> {
         let found = match found {
             Ok(found) => found,
@@ -170,20 +168,21 @@ impl<'l> Run<'l> {
     }
 }
 
-/// What the threads of a sweep have together.
+/// State shared by the threads of a sweep.
 #[derive(Default)]
 struct Shared {
     /// The next cut.
     next: AtomicUsize,
     failures: AtomicUsize,
-    /// What was found in images that were opened, by their hash.
+    /// Cache of check results, by image hash.
     known: Mutex<BTreeMap<u64, Result<String, Problem>>>,
 }
 
 /// Sweeps a log.
 ///
 /// # Errors
-/// When the log is not that of such a program, or the scratch folder fails.
+///
+/// If the log does not come from such a workload, or the scratch directory fails.
 pub(crate) fn run<S: Subject>(log: &Log, options: &Options) -> Result<Summary, Problem> {
     let run = Run::of(log)?;
     let mut summary = Summary {
@@ -213,7 +212,7 @@ pub(crate) fn run<S: Subject>(log: &Log, options: &Options) -> Result<Summary, P
     Ok(summary)
 }
 
-/// Takes cuts as long as there are some.
+/// Processes cuts until none remain.
 fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result<Summary, Problem> {
     let scratch = folder_in_memory();
     let (mut disk, mut done, mut summary) = (Disk::default(), 0, Summary::default());
@@ -244,8 +243,8 @@ fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result
             let image = disk.image(&choice.fates(pending, options.seed, cut));
             let hash = hash(&image);
             let before = shared.known.lock().expect("no thread panics").get(&hash).cloned();
-            // Equal images hold the same, whenever the power went off; what they
-            // have to hold differs.
+            // Equal images have equal content at any crash point; only the expected content
+            // differs.
             let found = match before {
                 Some(found) => found,
                 None => {
@@ -262,7 +261,7 @@ fn part<S: Subject>(run: &Run<'_>, options: &Options, shared: &Shared) -> Result
     }
 }
 
-/// One cut and one choice, told in full.
+/// Checks one cut and variant, with a detailed report.
 fn one<S: Subject>(
     run: &Run<'_>,
     options: &Options,
@@ -308,7 +307,7 @@ fn hash(image: &Image) -> u64 {
     hasher.finish()
 }
 
-/// Puts an image on the disk and has it checked.
+/// Writes an image to disk and checks it.
 fn open<S: Subject>(image: &Image, folder: &Path) -> Result<Result<String, Problem>, Problem> {
     lay(image, folder)?;
     Ok(S::check(folder))
@@ -326,8 +325,8 @@ fn lay(image: &Image, folder: &Path) -> Result<(), Problem> {
     }
     for (name, content) in image {
         fs::write(folder.join(name), content).map_err(failed)?;
-        // The log's index is shared memory: the kernel writes it when it likes, so
-        // after a crash anything may be in it, and none of it may be believed.
+        // The WAL index is shared memory that the kernel writes back at any time, so after a crash
+        // it may contain anything and must not be trusted.
         if let Some(database) = name.strip_suffix("-wal") {
             fs::write(folder.join(format!("{database}-shm")), INDEX).map_err(failed)?;
         }

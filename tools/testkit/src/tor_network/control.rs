@@ -1,4 +1,4 @@
-//! Tor's control port, as much of it as tests ask for.
+//! A minimal Tor control port client for tests.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -9,15 +9,16 @@ use std::time::Duration;
 
 use crate::hex;
 
-/// A connection with a control port. Onion services that were added on it go when it is dropped.
+/// A control port connection. Onion services added on it are removed when it is dropped.
 #[derive(Debug)]
 pub struct Control(BufReader<TcpStream>);
 
 impl Control {
-    /// Opens it with a cookie.
+    /// Connects and authenticates with a cookie.
     ///
     /// # Panics
-    /// When there is no Tor, or it does not let us in.
+    ///
+    /// If Tor is not running or authentication fails.
     pub fn open(control: SocketAddr, cookie: &Path) -> Self {
         let stream = TcpStream::connect(control).expect("a control port");
         stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a timeout");
@@ -27,11 +28,11 @@ impl Control {
         control
     }
 
-    /// Gives a command and returns the lines of its answer without their `250`, the last one
-    /// included.
+    /// Sends a command and returns all reply lines, including the last, without their `250` prefix.
     ///
     /// # Panics
-    /// When Tor refuses it, or says nothing for 30 s.
+    ///
+    /// If Tor rejects the command or is silent for 30 s.
     pub fn ask(&mut self, command: &str) -> Vec<String> {
         write!(self.0.get_mut(), "{command}\r\n").expect("Tor listens");
         let mut lines = Vec::new();
@@ -44,7 +45,7 @@ impl Control {
             lines.push(line[4..].to_owned());
             match line.as_bytes()[3] {
                 b' ' => return lines,
-                // Data of several lines, which a single dot ends.
+                // Multi-line data, terminated by a single dot.
                 b'+' => {
                     lines.extend(iter::from_fn(|| Some(self.line()).filter(|line| line != ".")))
                 }
@@ -53,16 +54,17 @@ impl Control {
         }
     }
 
-    /// Adds an onion service and waits until everybody can find it. `what` is what follows the
-    /// command `ADD_ONION`. Returns its host name.
+    /// Adds an onion service, waits until its descriptor is fully published, and returns its host
+    /// name. `what` holds the arguments of `ADD_ONION`.
     ///
     /// # Panics
+    ///
     /// As [`Control::ask`].
     pub fn add_onion(&mut self, what: &str) -> String {
         self.ask("SETEVENTS HS_DESC");
         let answer = self.ask(&format!("ADD_ONION {what}"));
         let name = answer[0].strip_prefix("ServiceID=").expect("its name").to_owned();
-        // Whoever looks asks one of the directories: all have to have it.
+        // A client may query any of the directories, so all must have the descriptor.
         let (mut begun, mut stored) = (0, 0);
         while begun == 0 || stored < begun {
             let line = self.line();

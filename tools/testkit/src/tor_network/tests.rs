@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 
 use super::*;
 
-/// Set in copies of this program, to what they do.
+/// Environment variable that selects the role of a re-executed test binary.
 const INSIDE: &str = "TORTALK_TEST_INSIDE";
 
-/// Runs a test again in a process of its own, and returns whether it passed and what it said.
+/// Reruns a test in a subprocess, and returns whether it passed and its output.
 fn again(test: &str, settings: &[(&str, &str)]) -> (bool, String) {
     let mut program = Command::new(env::current_exe().expect("this test program"));
     program.args(["--exact", &format!("tor_network::tests::{test}"), "--nocapture"]);
@@ -19,7 +19,7 @@ fn again(test: &str, settings: &[(&str, &str)]) -> (bool, String) {
     (output.status.success(), String::from_utf8_lossy(&said).into_owned())
 }
 
-/// Whether a process was started for a file below `folder`.
+/// Returns true if a process was started with a file under `folder`.
 fn is_in_use(folder: &str) -> bool {
     let processes = fs::read_dir("/proc").expect("processes").flatten();
     processes
@@ -33,14 +33,14 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
     const NAME: &str = "all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo";
     const FOUND: &str = "the network is in ";
     match env::var(INSIDE).as_deref() {
-        // A test program.
+        // Act as a test binary.
         Ok("test") => {
             let Some(network) = TorNetwork::shared() else { return };
             let begun = fs::metadata(network.join()).expect("a file").modified().expect("a time");
             println!("{FOUND}{}\nsince {begun:?}", network.folder().display());
             works(network);
         }
-        // Cargo, that runs two of them.
+        // Act as cargo, running two test binaries.
         Ok(_) => {
             let run = || again(NAME, &[(INSIDE, "test"), ("CARGO", "cargo")]);
             let [(passed, first), (passed_too, second)] = [run(), run()];
@@ -76,7 +76,7 @@ fn works(network: &TorNetwork) {
     let mut answer = [0; 7];
     echo.read_exact(&mut answer).expect("it answers");
     assert_eq!(&answer, b"torTalk");
-    // Through Tor: any answer but a failure to connect.
+    // Through Tor, any reply other than a connection failure will do.
     let mut socks = TcpStream::connect(network.socks()).expect("it listens");
     let (host, port) = network.onion();
     let name = u8::try_from(host.len()).expect("a name of Tor's");

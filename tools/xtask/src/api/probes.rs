@@ -26,7 +26,7 @@ pub(super) struct Probe {
 }
 
 impl Probe {
-    /// Whether a path in the code starts with `root`, such as `::tokio::`.
+    /// Returns true if a path in the code starts with `root`, such as `::tokio::`.
     pub(super) fn names_crate(&self, root: &str) -> bool {
         let is_start = |at: usize| !self.code[..at].ends_with(|last: char| last.is_alphanumeric());
         self.code.match_indices(root).any(|(at, _)| is_start(at))

@@ -1,8 +1,8 @@
-//! The check on a small crate, with the real rustdoc and compiler.
+//! Tests of the API check on a small crate, with the real rustdoc and compiler.
 
 use super::*;
 
-/// Released code, what it becomes, and the item that is then reported, if any.
+/// Released code, its replacement, and the item that must be reported, if any.
 const CHANGES: &[(&str, &str, &str)] = &[
     ("pub fn removed() {}", "", "removed"),
     ("pub fn retyped(_: Option<u64>) {}", "pub fn retyped(_: u64) {}", "retyped"),

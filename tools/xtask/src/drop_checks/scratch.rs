@@ -1,4 +1,4 @@
-//! A copy of the tree with its own build folder, in which tests are run.
+//! A copy of the tree with its own build directory, for running tests.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -13,32 +13,32 @@ use crate::repo;
 use crate::report::Outcome;
 use crate::trace::Target;
 
-/// A test that takes longer than this does not end.
+/// A test that runs longer than this counts as hung.
 const TEST_TIME_MAX: Duration = Duration::from_secs(300);
 
-/// The copy.
+/// The scratch copy of the tree.
 pub(super) struct Scratch {
     tree: PathBuf,
     build: PathBuf,
     log: PathBuf,
 }
 
-/// How a run of tests ended.
+/// The result of a test run.
 pub(super) enum TestRun {
     Passes,
-    /// The first test that failed, or what happened to the process.
+    /// The first failed test, or how the process ended.
     Fails(String),
-    /// The compiler's words.
+    /// The compiler's error output.
     DoesNotBuild(String),
     DoesNotEnd,
-    /// A name that no test has.
+    /// No test has the given name.
     Missing,
 }
 
 impl Scratch {
-    /// Brings the copy below `target/drop-checks` up to date.
+    /// Updates the copy under `target/drop-checks`.
     ///
-    /// Files that are the same are not touched, so cargo builds only what changed.
+    /// Unchanged files are not touched, so cargo rebuilds only what changed.
     pub(super) fn prepare(root: &Path) -> Outcome<Self> {
         let folder = root.join("target/drop-checks");
         let scratch = Self {
@@ -56,7 +56,7 @@ impl Scratch {
         fs::write(self.tree.join(path), text).map_err(|e| format!("cannot write {path}: {e}"))
     }
 
-    /// Builds one target's tests and runs those named, or all.
+    /// Builds one target's tests and runs the named ones, or all if none are named.
     pub(super) fn run(&self, package: &str, target: &Target, names: &[String]) -> Outcome<TestRun> {
         let programs = match self.build(package, target)? {
             Ok(programs) => programs,
@@ -78,14 +78,14 @@ impl Scratch {
         Ok(if ran == 0 || ran < names.len() { TestRun::Missing } else { TestRun::Passes })
     }
 
-    /// The test programs of a target, or why they cannot be built.
+    /// Returns a target's test binaries, or the build error.
     fn build(&self, package: &str, target: &Target) -> Outcome<Result<Vec<PathBuf>, String>> {
         let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
         let mut command = Command::new(cargo);
         command
             .current_dir(&self.tree)
             .env("CARGO_TARGET_DIR", &self.build)
-            // A check that is gone may leave warnings; they prove nothing.
+            // A disabled check may cause warnings, which must not count as detection.
             .env("RUSTFLAGS", "--cap-lints=warn")
             .args(["test", "--locked", "--no-run", "--quiet", "--message-format=json"])
             .args(["--package", &format!("tortalk-{package}")]);
@@ -105,7 +105,7 @@ impl Scratch {
         Ok(Ok(messages.lines().filter_map(test_program).collect()))
     }
 
-    /// Runs a test program; `None` when it had to be stopped.
+    /// Runs a test binary. Returns `None` if it timed out.
     fn run_program(
         &self,
         package: &str,
@@ -159,7 +159,7 @@ struct Diagnostic {
     rendered: Option<String>,
 }
 
-/// The program that a line of cargo's messages announces, if it holds tests.
+/// Returns the test binary announced by a cargo JSON message, if any.
 fn test_program(line: &str) -> Option<PathBuf> {
     let message: Message = serde_json::from_str(line).ok()?;
     let tests = message.profile.is_some_and(|profile| profile.test);
@@ -171,13 +171,13 @@ fn compiler_error(line: &str) -> Option<String> {
     diagnostic.rendered.filter(|_| diagnostic.level == "error")
 }
 
-/// How many tests the harness said it would run.
+/// Returns the number of tests that the harness announced.
 fn tests_started(log: &str) -> usize {
     let counts = log.lines().filter_map(|line| line.strip_prefix("running ")?.split(' ').next());
     counts.filter_map(|count| count.parse::<usize>().ok()).sum()
 }
 
-/// The first test that the harness called failed.
+/// Returns the first test that the harness reported as failed.
 fn first_failed(log: &str) -> Option<String> {
     log.lines().find_map(|line| {
         let name = line.strip_prefix("test ")?.strip_suffix(" ... FAILED")?;

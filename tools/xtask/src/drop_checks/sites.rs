@@ -1,20 +1,20 @@
-//! Checks in code: the `if` directly below a mark.
+//! Locates checks in code: the `if` directly below a `req:` tag.
 
 use std::fmt;
 
 use crate::repo::{self, Tree};
 use crate::rust::{Source, body_start, words};
 
-/// One check that can be taken out.
+/// A check that can be disabled.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Site {
     pub(crate) path: String,
-    /// The line of the mark.
+    /// The line of the tag.
     line: usize,
-    /// Where the condition starts and ends in the file.
+    /// Byte range of the condition in the file.
     start: usize,
     end: usize,
-    /// Whether the condition binds names, so that it takes no brackets.
+    /// True if the condition has a `let` binding and so cannot be parenthesised.
     binds: bool,
 }
 
@@ -26,21 +26,21 @@ impl fmt::Display for Site {
 }
 
 impl Site {
-    /// What stands in front of the condition and behind it, where it counts only if this does.
+    /// Returns the insertions before and after the condition that make it also depend on `only_if`.
     pub(crate) fn guards(&self, only_if: &str) -> [(usize, String); 2] {
         let (open, close) = if self.binds { ("", "") } else { ("(", ")") };
         [(self.start, format!("{only_if} && {open}")), (self.end, close.to_owned())]
     }
 }
 
-/// The check below the mark on a line, if what stands there is one.
+/// Returns the check below the tag on `line`, if there is one.
 pub(crate) fn below(tree: &Tree, path: &str, line: usize) -> Option<Site> {
     let text = tree.text(path)?;
     let source = Source::new(text);
     let from: usize = text.split_inclusive('\n').take(line).map(str::len).sum();
     let (at, first) = words(source.code.get(from..)?).next()?;
     let behind = from + at + first.len();
-    // A bracket or an attribute before the first word is not an `if` statement.
+    // If a bracket or an attribute precedes the first word, it is not an `if` statement.
     if first != "if" || !source.code[from..from + at].trim().is_empty() {
         return None;
     }
@@ -51,7 +51,7 @@ pub(crate) fn below(tree: &Tree, path: &str, line: usize) -> Option<Site> {
     Some(Site { path: path.to_owned(), line, start, end, binds })
 }
 
-/// The file's text with these conditions never true.
+/// Returns the file's text with these conditions forced to false.
 pub(super) fn without(text: &str, sites: &[&Site]) -> String {
     let mut result = text.to_owned();
     let mut sites: Vec<_> = sites.to_vec();

@@ -72,8 +72,8 @@ fn a_seed_draws_the_same_again_and_another_draws_otherwise() {
     assert_eq!(sorted, (0..50).collect::<Vec<_>>());
 }
 
-/// A workspace of one crate: a check with a good test, one whose test looks
-/// elsewhere, one that binds a name.
+/// A one-crate workspace with three checks: one with a good test, one whose test misses it, and one
+/// with a `let` binding.
 const LIBRARY: &str = "\
 //! A crate.
 pub fn half(x: u32) -> Option<u32> {
@@ -145,7 +145,7 @@ fn a_test_that_looks_elsewhere_is_found_out() {
             (true, "fails without the check")
         ]
     );
-    // Everything is back in its place, and a test that is not there is missed.
+    // The copy is restored, and a nonexistent test is reported as missing.
     let copy = folder.path().join("target/drop-checks/tree/crates/a/src/lib.rs");
     assert_eq!(std::fs::read_to_string(copy).expect("there"), LIBRARY);
     let missing = scratch.run("a", &Target::Library, &["tests::none".to_owned()]);

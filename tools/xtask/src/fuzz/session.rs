@@ -1,4 +1,4 @@
-//! One target's run, and what is kept of it.
+//! Runs one fuzz target and updates its corpus.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,23 +9,22 @@ use serde_json::Value;
 
 use crate::repo;
 
-/// Inputs that are kept in git: each at most so long, and so many bytes of a
-/// target's together.
+/// Limits for the corpus in git: bytes per input, and total bytes per target.
 const INPUT_BYTES_MAX: u64 = 8 * 1024;
 const CORPUS_BYTES_MAX: u64 = 60 * 1024;
-/// An input that takes longer than this is a crash, in seconds.
+/// Time limit per input, in seconds; exceeding it counts as a crash.
 const TIMEOUT_S: u32 = 30;
-/// Memory above this is a crash, in MiB.
+/// Memory limit in MiB; exceeding it counts as a crash.
 const MEMORY_MB: u32 = 2048;
 
-/// Where the programs are.
+/// Location of the fuzz binaries.
 pub(super) struct Programs {
     folder: PathBuf,
     work: PathBuf,
 }
 
 impl Programs {
-    /// Asks cargo and the compiler.
+    /// Locates the binaries by querying cargo and rustc.
     pub(super) fn find(root: &Path) -> Result<Self, String> {
         let metadata = output(repo::cargo().current_dir(root.join("fuzz")).args([
             "metadata",
@@ -45,25 +44,25 @@ impl Programs {
     }
 }
 
-/// What came of a run.
+/// The statistics of a run.
 #[derive(Debug, Clone)]
 pub(super) struct Run {
     pub(super) executions: u64,
     pub(super) minutes: f64,
     pub(super) edges: u64,
-    /// Inputs in git, and their bytes.
+    /// Number and total size of the inputs in git.
     pub(super) inputs: u64,
     pub(super) bytes: u64,
-    /// Inputs that crashed some time.
+    /// Number of inputs that have ever crashed.
     pub(super) crashes: u64,
-    /// Whether this run did.
+    /// True if this run crashed.
     pub(super) crashed: bool,
 }
 
-/// One target and its folders.
+/// A fuzz target and its directories.
 pub(super) struct Session {
     program: PathBuf,
-    /// What the fuzzer keeps for itself, outside git.
+    /// The fuzzer's working corpus, outside git.
     work: PathBuf,
     corpus: PathBuf,
     crashes: PathBuf,
@@ -84,7 +83,7 @@ impl Session {
         }
     }
 
-    /// Runs the target so long, then keeps what is worth it.
+    /// Fuzzes the target for `duration`, then minimises its corpus.
     pub(super) fn run(&self, duration: Duration) -> Result<Run, String> {
         for folder in [&self.work, &self.corpus] {
             fs::create_dir_all(folder).map_err(|e| format!("{}: {e}", folder.display()))?;
@@ -122,29 +121,30 @@ impl Session {
         let mut command = self.command();
         command.arg(format!("-max_total_time={}", duration.as_secs().max(1)));
         command.arg(format!("-timeout={TIMEOUT_S}")).arg(format!("-rss_limit_mb={MEMORY_MB}"));
-        // What a busy machine makes slow is kept by libFuzzer as if it were a crash.
+        // libFuzzer would otherwise save inputs that a busy host made slow, as if they were
+        // crashes.
         command.arg(format!("-report_slow_units={TIMEOUT_S}"));
         command.args(["-print_final_stats=1", "-len_control=20", "-max_len=16384"]);
         if self.dictionary.exists() {
             command.arg(format!("-dict={}", self.dictionary.display()));
         }
-        // The crash of this run is made a file of the repository at once.
+        // Write crashing inputs straight into the repository.
         fs::create_dir_all(&self.crashes).map_err(|e| e.to_string())?;
         command.arg(format!("-artifact_prefix={}/", self.crashes.display()));
         command.args([&self.work, &self.corpus]);
         let seen = run_to_end(&mut command);
-        // A folder without a crash is none of git's.
+        // Remove the directory if it is empty.
         let _others_are_in_it = fs::remove_dir(&self.crashes);
         seen
     }
 
-    /// Makes the corpus in git the smallest inputs that reach all that is reached.
+    /// Replaces the corpus in git with the smallest inputs that give the same coverage.
     fn keep(&self) -> Result<(), String> {
         let fresh = self.work.with_extension("kept");
         let _none_left = fs::remove_dir_all(&fresh);
         fs::create_dir_all(&fresh).map_err(|e| e.to_string())?;
         let mut command = self.command();
-        // By edges alone: how often one is taken is of interest to the fuzzer only.
+        // Merge by edges only; hit counts matter only to the fuzzer.
         command.args(["-set_cover_merge=1", "-use_counters=0"]);
         command.args([&fresh, &self.corpus, &self.work]);
         command.arg(format!("-timeout={TIMEOUT_S}"));
@@ -161,7 +161,7 @@ impl Session {
             fits
         });
         let failed = |e: std::io::Error| format!("{}: {e}", self.corpus.display());
-        // What leaves git stays with the fuzzer.
+        // Inputs removed from git stay in the working corpus.
         for (path, _) in self::files(&self.corpus) {
             let name = path.file_name().unwrap_or_default();
             fs::copy(&path, self.work.join(name)).map_err(failed)?;
@@ -181,7 +181,7 @@ impl Session {
     }
 }
 
-/// What a program said at its end.
+/// The output and exit status of a process.
 struct Seen {
     text: String,
     success: bool,
@@ -196,7 +196,7 @@ fn run_to_end(command: &mut Command) -> Result<Seen, String> {
     Ok(Seen { text, success: output.status.success() })
 }
 
-/// What libFuzzer says of itself.
+/// Statistics parsed from libFuzzer's output.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Said {
     executions: u64,

@@ -1,4 +1,4 @@
-//! The table in docs/fuzzing.md: read, added to, written again.
+//! Parses and updates the table in docs/fuzzing.md.
 
 use std::collections::BTreeMap;
 
@@ -7,22 +7,22 @@ use super::session::Run;
 const HEAD: &str = "| target | executions | minutes | edges | inputs | bytes | crashes |";
 const RULE: &str = "|---|---:|---:|---:|---:|---:|---:|";
 
-/// What stands about one target.
+/// The statistics of one target.
 #[derive(Debug, Clone, Default, PartialEq)]
 struct Row {
-    /// Of all runs together.
+    /// Total over all runs.
     executions: u64,
-    /// Of all runs together.
+    /// Total over all runs.
     minutes: f64,
-    /// Of the last run, as the next two.
+    /// From the last run, like the next two fields.
     edges: u64,
     inputs: u64,
     bytes: u64,
-    /// All that were ever found.
+    /// Number of crashes ever found.
     crashes: u64,
 }
 
-/// The figures and the text around them.
+/// The table and the text around it.
 #[derive(Debug)]
 pub(super) struct Table {
     before: String,
@@ -31,7 +31,7 @@ pub(super) struct Table {
 }
 
 impl Table {
-    /// Reads the whole document.
+    /// Parses the whole document.
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let (before, rest) =
             text.split_once(HEAD).ok_or("the results table is missing from docs/fuzzing.md")?;
@@ -50,7 +50,7 @@ impl Table {
         Ok(Self { before: before.to_owned(), rows, after })
     }
 
-    /// Adds a run. Executions and minutes are of all runs, the rest of this one.
+    /// Adds a run. Executions and minutes accumulate; the other columns are replaced.
     pub(super) fn add(&mut self, name: &str, run: &Run) {
         let row = self.rows.entry(name.to_owned()).or_default();
         row.executions += run.executions;
@@ -61,7 +61,7 @@ impl Table {
         row.crashes = run.crashes;
     }
 
-    /// The whole document, with the targets that there are.
+    /// Renders the whole document, with a row for each known target.
     pub(super) fn to_text(&self, known: &[String]) -> String {
         let mut text = format!("{}{HEAD}\n{RULE}\n", self.before);
         let mut all = Row::default();
@@ -85,7 +85,7 @@ fn write_row(name: &str, row: &Row) -> String {
     format!("| {name} | {executions} | {minutes:.1} | {edges} | {inputs} | {bytes} | {crashes} |\n")
 }
 
-/// A target's row; `None` for what is none.
+/// Parses a target's row. Returns `None` for any other line.
 fn read_row(line: &str) -> Result<Option<(String, Row)>, String> {
     let cells: Vec<&str> = line.trim_matches('|').split('|').map(str::trim).collect();
     let Some(name) = cells[0].strip_prefix('`').and_then(|name| name.strip_suffix('`')) else {

@@ -1,5 +1,5 @@
-//! `conformance/mutants/`: a file for each document, with the cases that notice each fault, and
-//! below `edits/` one for each crate, with what the faults change there.
+//! Parses `conformance/mutants/`: one file per spec document, listing the cases that kill each
+//! mutant, and under `edits/` one file per crate, with the mutants' code changes.
 
 use std::collections::BTreeMap;
 
@@ -9,18 +9,18 @@ use super::edits::Edit;
 use crate::repo::Tree;
 use crate::report::Report;
 
-/// Where both stand.
+/// The directories of both kinds of file.
 const FOLDER: &str = "conformance/mutants/";
 const EDITS: &str = "conformance/mutants/edits/";
 
-/// A fault, what it breaks, and who notices.
+/// A mutant, the requirement it violates, and the checks that kill it.
 #[derive(Debug, Clone)]
 pub(super) struct Mutant {
     pub(super) name: String,
-    /// The requirement that it breaks, or the file that it is in.
+    /// The requirement it violates, or the file it changes.
     pub(super) req: String,
     pub(super) target: Target,
-    /// Cases of which each has to fail, or commands.
+    /// Cases or commands, each of which must fail.
     pub(super) kills: Vec<String>,
 }
 
@@ -44,7 +44,7 @@ impl Target {
     }
 }
 
-/// What stands under one requirement: the cases that fail, by the name of the fault.
+/// The entry for one requirement: the failing cases, by mutant name.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Broken {
@@ -52,21 +52,21 @@ struct Broken {
     node: BTreeMap<String, Vec<String>>,
     #[serde(default)]
     relay: BTreeMap<String, Vec<String>>,
-    /// Why there is no fault; the suite's own tests read it.
+    /// The reason there is no mutant; read by the suite's own tests.
     #[serde(rename = "none")]
     _none: Option<String>,
 }
 
-/// Everything that is declared.
+/// All declared mutants and edits.
 #[derive(Default)]
 pub(super) struct Declared {
-    /// In the order of files, requirements and names.
+    /// Ordered by file, requirement and name.
     pub(super) mutants: Vec<Mutant>,
-    /// By the name of the fault, with the file and line of each.
+    /// Edits by mutant name, each with its file and line.
     pub(super) edits: BTreeMap<String, (Edit, String, usize)>,
 }
 
-/// Reads all of it, and reports what cannot be read.
+/// Reads all declarations and reports those that cannot be parsed.
 pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
     let mut declared = Declared::default();
     for (path, text) in tree.matching(FOLDER, ".toml") {
@@ -122,7 +122,7 @@ fn parsed<T: for<'a> Deserialize<'a>>(
     })
 }
 
-/// The first line with this in it.
+/// Returns the first line that contains `word`.
 fn line_of(text: &str, word: &str) -> usize {
     text.lines().position(|line| line.contains(word)).map_or(0, |line| line + 1)
 }

@@ -1,7 +1,7 @@
-//! What a fault changes in the code: a place, and what stands there instead.
+//! A mutant's code change: a snippet and its replacement.
 //!
-//! All faults are put into one tree and asked for at run time, so their changes must not touch:
-//! each is cut down to the words in which its two texts differ.
+//! All mutants are compiled into one tree and selected at run time, so their changes must not
+//! overlap. Each is therefore reduced to the tokens in which its two texts differ.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,32 +12,32 @@ use super::VARIABLE;
 use crate::drop_checks::sites::Site;
 use crate::repo;
 
-/// Stands in the text of a fault for the question whether it was chosen.
+/// Placeholder in a mutant's text for the condition that it is selected.
 const ASKED: &str = "FAULT";
 
-/// What stands under a fault's name.
+/// The declaration of one mutant's edit.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Edit {
     /// Below `crates/` or `tools/`.
     file: String,
-    /// What stands there once, however its lines are broken.
+    /// The original code, which must occur exactly once, ignoring whitespace.
     code: String,
-    /// The same with the fault in it.
+    /// The mutated code.
     fault: String,
-    /// Commands that have to end with exit code 1, for what no case of the suite looks at.
+    /// Commands that must exit with code 1, for behaviour that no conformance case covers.
     #[serde(default)]
     pub(super) noticed: Vec<String>,
 }
 
-/// A change of a file's text.
+/// A replacement in a file's text.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Change {
     at: usize,
     end: usize,
-    /// Of what goes to one place, this comes nearest to the code.
+    /// Sorts a guard closest to the code among insertions at the same offset.
     is_guard: bool,
-    /// Whose change it is.
+    /// The name of the mutant.
     pub(super) name: String,
     text: String,
 }
@@ -47,7 +47,7 @@ impl Edit {
         repo::crate_path(&self.file)
     }
 
-    /// What it changes in the text of its file.
+    /// Returns the changes that this edit makes to its file's text.
     pub(super) fn changes(&self, name: &str, text: &str) -> Result<Vec<Change>, String> {
         let (there, code, fault) = (words(text), words(&self.code), words(&self.fault));
         if code.is_empty() || !fault.iter().any(|word| &self.fault[word.clone()] == ASKED) {
@@ -76,7 +76,7 @@ impl Edit {
                 true => "",
                 false => &self.fault[fault[new.start].start..fault[new.end - 1].end],
             };
-            // On lines of its own: there may be a comment in front of it, or at its end.
+            // Use separate lines: a comment may precede the text or end it.
             let text = format!("\n{}\n", text.replace(ASKED, &asks(name)));
             Change { at, end, is_guard: false, name: name.to_owned(), text }
         };
@@ -84,14 +84,14 @@ impl Edit {
     }
 }
 
-/// Skips the check below a mark.
+/// Returns the changes that disable the check below a `req:` tag.
 pub(super) fn skip(name: &str, site: &Site) -> Vec<Change> {
     let guards = site.guards(&format!("!{}", asks(name))).into_iter();
     let change = |(at, text)| Change { at, end: at, is_guard: true, name: name.to_owned(), text };
     guards.map(change).collect()
 }
 
-/// The text with all of these changes.
+/// Returns the text with all changes applied.
 pub(super) fn apply(text: &str, mut changes: Vec<Change>) -> Result<String, String> {
     changes.sort();
     let (mut result, mut from) = (String::with_capacity(2 * text.len()), 0);
@@ -107,7 +107,7 @@ pub(super) fn apply(text: &str, mut changes: Vec<Change>) -> Result<String, Stri
     Ok(result + &text[from..])
 }
 
-/// Whether the fault was chosen, as an expression that can stand anywhere.
+/// Returns a self-contained expression that is true if the mutant is selected.
 fn asks(name: &str) -> String {
     format!(
         "({{ static CHOSEN: std::sync::LazyLock<bool> = std::sync::LazyLock::new(|| \
@@ -115,7 +115,7 @@ fn asks(name: &str) -> String {
     )
 }
 
-/// Names and numbers, and every other sign by itself.
+/// Splits text into tokens: identifiers, numbers and single punctuation characters.
 fn words(text: &str) -> Vec<Range<usize>> {
     let mut words: Vec<Range<usize>> = Vec::new();
     let mut in_name = false;
@@ -132,20 +132,20 @@ fn words(text: &str) -> Vec<Range<usize>> {
     words
 }
 
-/// Where two texts differ, after the longest sequence of words that both have.
+/// Returns the ranges in which two token sequences differ, by longest common subsequence.
 fn differences(
     old: &[Range<usize>],
     new: &[Range<usize>],
     differ: impl Fn(&Range<usize>, &Range<usize>) -> bool,
 ) -> Vec<(Range<usize>, Range<usize>)> {
-    // What both end and begin with comes first: it makes of most faults one difference.
+    // Strip the common suffix and prefix first, which reduces most mutants to one difference.
     let ends = old.iter().rev().zip(new.iter().rev());
     let end = ends.take_while(|(a, b)| !differ(a, b)).count();
     let (old_end, new_end) = (old.len() - end, new.len() - end);
     let begins = old[..old_end].iter().zip(&new[..new_end]);
     let begin = begins.take_while(|(a, b)| !differ(a, b)).count();
     let (rows, columns) = (old_end - begin, new_end - begin);
-    // How many words the rests have in common, behind each place.
+    // Length of the longest common subsequence of the suffixes at each pair of positions.
     let mut common = BTreeMap::new();
     let of = |common: &BTreeMap<(usize, usize), usize>, a, b| *common.get(&(a, b)).unwrap_or(&0);
     for a in (0..rows).rev() {
@@ -190,7 +190,8 @@ mod tests {
         Edit { file: text("a/src/b.rs"), code: text(code), fault: text(fault), noticed: Vec::new() }
     }
 
-    /// The text without its spaces, with the faults in it, each asking by its own name.
+    /// Applies the edits and returns the text without whitespace, with each mutant's name as its
+    /// condition.
     fn with(text: &str, edits: &[(&str, Edit)]) -> Result<String, String> {
         let mut all = Vec::new();
         for (name, edit) in edits {

@@ -1,4 +1,4 @@
-//! The tree with all faults in it, and the programs that are built from it.
+//! Builds the programs from a copy of the tree that contains all mutants.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -12,14 +12,14 @@ use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};
 use crate::trace::{Id, Trace};
 
-/// The copy of the tree, and what is built from it.
+/// Directory for the mutated tree and its binaries.
 const FOLDER: &str = "target/faulty";
-/// The programs that can be given a fault. The first one is a node and a relay with a control
-/// channel, and shows the suite the most.
+/// The programs that can run a mutant. The first is a node and a relay with a control channel, and
+/// exposes the most to the suite.
 const PROGRAMS: [&str; 4] = ["tortalk-shim", "tortalk-relay", "tortalk", "tortalk-sim"];
 const EXAMPLES: [&str; 2] = ["store_crashes", "relay_crashes"];
 
-/// The files that have faults in them, as they are then. Reports what does not fit.
+/// Returns the mutated text of each affected file, and reports edits that do not apply.
 pub(super) fn texts(
     tree: &Tree,
     declared: &Declared,
@@ -40,7 +40,7 @@ pub(super) fn texts(
             Err(why) => report.fault(at, *line, why),
         }
     }
-    // What is wrong with marks is the business of `trace`.
+    // Problems with tags are reported by `trace`.
     let trace = Trace::collect(tree, &mut Report::default());
     for mutant in &declared.mutants {
         if declared.edits.contains_key(&mutant.name) {
@@ -78,7 +78,7 @@ pub(super) fn texts(
     texts
 }
 
-/// Builds the programs with their faults; the folder in which they are.
+/// Builds the mutated programs and returns their directory.
 pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) -> Outcome<PathBuf> {
     let folder = root.join(FOLDER);
     let tree = folder.join("tree");
@@ -94,8 +94,8 @@ pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) ->
     let examples = if all { &EXAMPLES[..] } else { &[] };
     let mut files: Vec<PathBuf> = bins.iter().map(|name| Path::new("debug").join(name)).collect();
     files.extend(examples.iter().map(|name| Path::new("debug/examples").join(name)));
-    // Libraries are shared with the tree, so what is built there under the same names is kept
-    // aside meanwhile.
+    // The target directory is shared with the real tree to reuse dependencies, so move binaries of
+    // the same names aside meanwhile.
     let aside = |file: &Path| built.join(file).with_extension("whole");
     let there = |file: &&PathBuf| built.join(file).exists();
     let kept: Vec<&PathBuf> = files.iter().filter(there).collect();
@@ -111,8 +111,9 @@ pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) ->
     done.map(|()| folder)
 }
 
-/// Our packages under another version, in a manifest or a lock file: cargo takes those of one name
-/// and version for the same, in whatever folder they lie, and the tree would be built with faults.
+/// Changes the version of our packages in a manifest or lock file. Cargo treats packages with the
+/// same name and version as identical, regardless of their directory, so the real tree would
+/// otherwise be built with mutants.
 fn of_another_version(text: &str, mark: &str) -> String {
     let mut is_ours = false;
     let mut lines = Vec::new();
@@ -147,7 +148,7 @@ fn compile(tree: &Path, built: &Path, bins: &[&str], examples: &[&str]) -> Outco
     if output.status.success() {
         return Ok(());
     }
-    // Faults leave hundreds of warnings, between which nobody would find an error.
+    // Mutants cause hundreds of warnings, which would bury the errors.
     let said = String::from_utf8_lossy(&output.stderr);
     for paragraph in said.split("\n\n").filter(|paragraph| !is_warning(paragraph)) {
         eprintln!("{paragraph}\n");
@@ -159,7 +160,7 @@ fn is_warning(paragraph: &str) -> bool {
     paragraph.starts_with("warning") && !paragraph.contains("\nerror")
 }
 
-/// Not in place: a program of the last run may still be ending.
+/// Copies a binary by replacing the old file, which may still be running from the last run.
 fn copy(program: &Path, folder: &Path) -> io::Result<()> {
     let name = program.file_name().unwrap_or_default();
     let to = folder.join(name);
@@ -167,13 +168,13 @@ fn copy(program: &Path, folder: &Path) -> io::Result<()> {
     fs::copy(program, to).map(drop)
 }
 
-/// Where a program lies that has its faults.
+/// Returns the path of a mutated program.
 pub(super) fn find(name: &str, programs: &Path) -> Option<PathBuf> {
     (PROGRAMS.contains(&name) || EXAMPLES.contains(&name)).then(|| programs.join(name))
 }
 
 impl Target {
-    /// Whether more is needed for it than what the suite runs against.
+    /// Returns true if it needs more programs than the suite's target.
     pub(super) fn needs_all(self) -> bool {
         self == Self::Program
     }

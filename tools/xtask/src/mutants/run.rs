@@ -1,4 +1,4 @@
-//! Runs against one fault after the other what has to notice it.
+//! Runs each mutant against the checks that must kill it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -37,7 +37,7 @@ pub(crate) struct How {
     matrix: bool,
 }
 
-/// One case's verdict, as the suite's JSON has it.
+/// One case's verdict in the suite's JSON report.
 #[derive(Deserialize)]
 struct Case {
     id: String,
@@ -57,12 +57,12 @@ struct Row<'a> {
 }
 
 impl Row<'_> {
-    /// The cases that are named for it and did not fail.
+    /// Returns the cases that should kill it and have not failed.
     fn open(&self) -> Vec<String> {
         self.mutant.kills.iter().filter(|case| !self.failed.contains(*case)).cloned().collect()
     }
 
-    /// Runs those against it.
+    /// Runs those cases against it.
     fn ask(&mut self, suite: &Suite) -> Outcome<()> {
         let (open, Mutant { name, target, .. }) = (self.open(), self.mutant);
         if *target == Target::Program {
@@ -107,7 +107,7 @@ pub(super) fn run(
     for target in [Target::Node, Target::Relay] {
         healthy(&suite, target, &chosen)?;
     }
-    // Commands load the whole machine and are judged by time: each has it alone.
+    // Commands load the whole host and are timing-sensitive, so each runs alone.
     let (commands, cases): (Vec<&Mutant>, Vec<&Mutant>) =
         chosen.iter().partition(|mutant| mutant.target == Target::Program);
     let waiting = Mutex::new(cases.into_iter());
@@ -136,8 +136,8 @@ pub(super) fn run(
         Ok(())
     })?;
     rows.extend(commands.into_iter().map(|mutant| Row { mutant, failed: BTreeSet::new() }));
-    // What ran out of time on a busy machine decided nothing, and beacons of the others may have
-    // hidden a fault: it is asked again with nothing beside it.
+    // A timeout on a busy host is inconclusive, and beacons from parallel runs may have masked a
+    // mutant, so rerun survivors in isolation.
     for row in &mut rows {
         for _ in 0..2 {
             if row.open().is_empty() {
@@ -157,7 +157,7 @@ pub(super) fn run(
     Ok(if count == rows.len() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// The mutants that are asked for.
+/// Returns the selected mutants.
 fn choose<'a>(mutants: &'a [Mutant], how: &How) -> Vec<&'a Mutant> {
     let mut chosen: Vec<&Mutant> = mutants
         .iter()
@@ -171,7 +171,7 @@ fn choose<'a>(mutants: &'a [Mutant], how: &How) -> Vec<&'a Mutant> {
     chosen
 }
 
-/// Without a fault every named case has to pass, or a kill says nothing.
+/// Checks that every named case passes without a mutant; otherwise a kill would mean nothing.
 fn healthy(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
     let named: BTreeSet<&String> =
         chosen.iter().filter(|m| m.target == target).flat_map(|m| &m.kills).collect();
@@ -192,14 +192,14 @@ fn healthy(suite: &Suite, target: Target, chosen: &[&Mutant]) -> Outcome<()> {
     Err(format!("these fail even without a mutant: {}", failed.join(" ")))
 }
 
-/// The suite, and the programs with their faults.
+/// The suite and the mutated programs.
 struct Suite {
     root: PathBuf,
     programs: PathBuf,
 }
 
 impl Suite {
-    /// The suite itself has no fault.
+    /// Builds the suite itself, without mutants.
     fn build(&self) -> Outcome<()> {
         let mut cargo = repo::cargo();
         cargo.current_dir(&self.root).args(["build", "--locked", "--quiet"]);
@@ -212,8 +212,8 @@ impl Suite {
         }
     }
 
-    /// The cases that fail: of these, or of all of profile wire that are not slow when there
-    /// are none.
+    /// Returns the failing cases among `cases`, or, if that is empty, among all cases of profile
+    /// wire that are not slow.
     fn failing(
         &self,
         target: Target,
@@ -242,7 +242,7 @@ impl Suite {
             .stderr(Stdio::null());
         match fault {
             Some(name) => command.env(VARIABLE, name),
-            // All named cases at once, of which some wait for minutes.
+            // This runs all named cases together, and some of them wait for minutes.
             None => command.args(["--jobs", "3"]),
         };
         let status = command.status().map_err(|error| format!("conformance suite: {error}"))?;
@@ -263,8 +263,8 @@ impl Suite {
         Ok(not_passed.map(|case| case.id.clone()).collect())
     }
 
-    /// Whether a command ends with 1, as whatever notices a fault of ours does; any other code
-    /// is a fault of the check.
+    /// Returns true if the command exits with 1, which means that it detected the mutant. Any other
+    /// failure code is an error in the check itself.
     fn notices(&self, fault: &str, line: &str) -> Outcome<bool> {
         let words = repo::words(line, |name| faulty::find(name, &self.programs));
         let (program, arguments) = words.split_first().ok_or("empty command")?;

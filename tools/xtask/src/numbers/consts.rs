@@ -1,4 +1,4 @@
-//! The constants of our crates, by the path that the registry gives them.
+//! Our crates' constants, indexed by the path that the registry uses.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -7,12 +7,12 @@ use super::expr::{Value, evaluate};
 use crate::repo::Tree;
 use crate::rust::{Source, body_start, closing, is_test_path, words};
 
-/// Where the constants stand that all have a row.
+/// Files in which every constant must have a row.
 pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
-/// Paths in the registry that begin so stand anywhere in the crate behind it.
+/// Registry path prefixes, each with the crate in which to look for such constants.
 const CRATES: &[(&str, &str)] = &[
     ("keys", "crates/keys/src/"),
     ("link", "crates/link/src/"),
@@ -25,15 +25,15 @@ const CRATES: &[(&str, &str)] = &[
     ("wire", "crates/wire/src/"),
 ];
 
-/// Types in whose `impl` every number is one of the protocol's.
+/// Types whose associated constants are all protocol codes.
 const CODES: &[(&str, &str)] = &[("seal", "BodyType")];
 
-/// A constant or a variant with a number of its own.
+/// A constant, or an enum variant with an explicit discriminant.
 #[derive(Debug)]
 pub(super) struct Constant {
     pub(super) file: String,
     pub(super) line: usize,
-    /// Whether the registry owes it a row.
+    /// True if it must have a row in the registry.
     pub(super) owed: bool,
     expression: String,
 }
@@ -43,7 +43,7 @@ pub(super) struct Constant {
 #[derive(Debug, Default)]
 pub(super) struct Constants {
     by_path: BTreeMap<String, Constant>,
-    /// Values that were computed, so that each is computed once.
+    /// Cache of evaluated values.
     known: RefCell<BTreeMap<String, Result<Value, String>>>,
 }
 
@@ -69,18 +69,18 @@ impl Constants {
         self.by_path.get(path)
     }
 
-    /// All of them in order of their path.
+    /// Iterates over all constants, ordered by path.
     pub(super) fn iter(&self) -> impl Iterator<Item = (&str, &Constant)> {
         self.by_path.iter().map(|(path, constant)| (path.as_str(), constant))
     }
 
-    /// What a constant is worth, or why that could not be found out.
+    /// Evaluates a constant, or returns the reason it cannot be evaluated.
     pub(super) fn value(&self, path: &str) -> Result<Value, String> {
         if let Some(known) = self.known.borrow().get(path) {
             return known.clone();
         }
         let constant = self.by_path.get(path).ok_or_else(|| format!("unknown constant {path}"))?;
-        // Stands until the value does, so that a circle ends.
+        // Placeholder that stops infinite recursion on a cycle.
         let circle = Err(format!("{path} is defined in terms of itself"));
         self.known.borrow_mut().insert(path.to_owned(), circle);
         let value = match label_of(&constant.expression) {
@@ -91,7 +91,7 @@ impl Constants {
         value
     }
 
-    /// The value of `name` as the constant at `path` may write it.
+    /// Resolves `name` in the scope of the constant at `path`, and returns its value.
     fn seen_from(&self, path: &str, name: &str) -> Option<Value> {
         let last = name.rsplit("::").next().unwrap_or(name);
         let around = path.rsplit_once("::").map_or("", |(around, _)| around);
@@ -133,7 +133,7 @@ impl Constants {
                 }
                 None => {
                     let model = ["", "relay::", "label::"].contains(&prefix);
-                    // The list of all labels is none itself.
+                    // The list of all labels is not itself a label.
                     let table = prefix == "label::" && name == "ALL";
                     (format!("{prefix}{name}"), public && model && !table)
                 }
@@ -149,7 +149,7 @@ impl Constants {
         }
     }
 
-    /// The variants that have a number of their own: `Delivered = 1`.
+    /// Adds the variants with an explicit discriminant, such as `Delivered = 1`.
     fn add_variants(
         &mut self,
         path: &str,
@@ -181,7 +181,7 @@ impl Constants {
     }
 }
 
-/// Blocks of `impl` and `enum`: which, the type's name, the body.
+/// Returns the kind, type name and body of each `impl` and `enum` block.
 fn named_blocks(code: &str) -> Vec<(&'static str, &str, std::ops::Range<usize>)> {
     let mut found = Vec::new();
     for (offset, word) in words(code) {
@@ -189,7 +189,7 @@ fn named_blocks(code: &str) -> Vec<(&'static str, &str, std::ops::Range<usize>)>
         let Some(open) = body_start(code, offset + word.len()) else { continue };
         let head = &code[offset + word.len()..open];
         let head = head.rsplit(" for ").next().unwrap_or(head);
-        // What stands in angle brackets names no type of this block.
+        // Words in angle brackets are not the block's type.
         let name = words(head)
             .filter(|(at, _)| head[..*at].matches('<').count() == head[..*at].matches('>').count())
             .map(|(_, word)| word)
@@ -201,7 +201,7 @@ fn named_blocks(code: &str) -> Vec<(&'static str, &str, std::ops::Range<usize>)>
     found
 }
 
-/// Where the value stands of a constant whose name ends at `from`.
+/// Returns the range of the initialiser of a constant whose name ends at `from`.
 fn initializer(code: &str, from: usize) -> Option<(usize, usize)> {
     let mut at = from;
     let mut equals = None;
@@ -220,7 +220,7 @@ fn initializer(code: &str, from: usize) -> Option<(usize, usize)> {
     None
 }
 
-/// The text of `b"…\0"`.
+/// Returns the content of a `b"…\0"` literal.
 fn label_of(expression: &str) -> Option<String> {
     let inside = expression.strip_prefix("b\"")?.strip_suffix('"')?;
     Some(inside.replace("\\0", "\0"))

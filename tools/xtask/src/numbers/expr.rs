@@ -1,20 +1,20 @@
-//! The values of constants, computed from how they are written.
+//! Evaluator for constant expressions.
 //!
-//! Knows what our constants use: integers, the four operations, lists and their
-//! elements, `Duration::from_…`, tuple structs of one number, other constants.
+//! It supports what our constants use: integers, the four arithmetic operations, arrays and
+//! indexing, `Duration::from_…`, single-number tuple structs, and other constants.
 
 use std::fmt;
 
 use crate::rust::is_word;
 
-/// What a constant or a cell of a table says.
+/// The value of a constant or a table cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Value {
     /// A plain number.
     Number(i128),
     /// A duration in milliseconds.
     Millis(i128),
-    /// Several numbers in order.
+    /// A list of numbers.
     List(Vec<i128>),
     /// A label, its zero byte included.
     Bytes(String),
@@ -35,7 +35,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// The value of `text`; `named` knows the values of other constants by path.
+/// Evaluates `text`. `named` looks up other constants by path.
 pub(super) fn evaluate(text: &str, named: &dyn Fn(&str) -> Option<Value>) -> Result<Value, String> {
     let mut parser = Parser { rest: text.trim(), named };
     let value = parser.sum()?;
@@ -132,7 +132,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A number, or a path with its colons.
+    /// Consumes a number or a path.
     fn word(&mut self) -> &'a str {
         let end = self
             .rest
@@ -166,7 +166,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A number as Rust and protobuf write it: `65_536`, `0x8001`, `1u16`.
+/// Parses a Rust or protobuf integer literal: `65_536`, `0x8001`, `1u16`.
 pub(super) fn number(word: &str) -> Result<i128, String> {
     let plain = word.replace('_', "");
     let bare = ["usize", "u8", "u16", "u32", "u64"]

@@ -1,4 +1,4 @@
-//! Names in capitals in the spec's text: each is a label, a code or a constant.
+//! Checks that each upper-case name in the spec is a label, a code or a constant.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +9,8 @@ use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::words;
 
-/// Names that others gave: statuses of gRPC, commands and an event of Tor, a variable of
-/// Whonix, an option of sockets.
+/// External names: gRPC statuses, Tor commands and an event, a Whonix variable, and a socket
+/// option.
 const OF_OTHERS: &[&str] = &[
     "ADD_ONION",
     "ALREADY_EXISTS",
@@ -29,7 +29,7 @@ const OF_OTHERS: &[&str] = &[
     "TOR_SKIP_LAUNCH",
 ];
 
-/// What stands in brackets behind these is a value of the enum.
+/// Patterns whose bracketed name is a value of the enum with the given prefix.
 const BRACKETS: &[(&str, char, &str)] =
     &[("REFUSED(", ')', "REFUSAL_REASON_"), ("Bye{", '}', "BYE_REASON_")];
 
@@ -47,7 +47,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
     known.extend(zeros.iter().map(String::as_str));
     for (path, text) in documents(tree) {
         for (index, line) in text.lines().enumerate() {
-            // The rows of the registry are checked more closely elsewhere.
+            // Registry rows are checked more closely elsewhere.
             if path == REGISTRY && line.starts_with('|') {
                 continue;
             }
@@ -77,7 +77,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
     }
 }
 
-/// Capitals with a line between them.
+/// Returns true for a name in upper case with underscores.
 fn is_name(word: &str) -> bool {
     word.contains('_')
         && word.starts_with(|c: char| c.is_ascii_uppercase())

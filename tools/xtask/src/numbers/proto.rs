@@ -1,25 +1,25 @@
-//! What `proto/` says, as far as the registry repeats it.
+//! Parses the parts of `proto/` that the registry repeats.
 
 use std::collections::BTreeMap;
 
 use super::expr::number;
 use crate::repo::Tree;
 
-/// Where something stands: file and line.
+/// A file and line.
 pub(super) type Place = (String, usize);
 
 /// Enum values, fields and methods of all files.
 #[derive(Debug, Default)]
 pub(super) struct Protos {
-    /// Values of enums by name, with their number; zeros are left out.
+    /// Enum values by name, with their number. Zero values are omitted.
     pub(super) values: BTreeMap<String, (i128, Place)>,
     /// The prefix of each enum's values: `FRAME_TYPE_`.
     pub(super) prefixes: Vec<String>,
     /// Fields by message and number.
     pub(super) fields: BTreeMap<(String, i128), (String, Place)>,
-    /// Messages, those without fields too.
+    /// All messages, including those without fields.
     pub(super) messages: BTreeMap<String, Place>,
-    /// Methods by service and name, with how many requests and responses.
+    /// Methods by service and name, with their streaming kind.
     pub(super) methods: BTreeMap<(String, String), (&'static str, Place)>,
 }
 
@@ -105,7 +105,7 @@ impl Protos {
     }
 }
 
-/// `FrameType` gives `FRAME_TYPE_`.
+/// Converts `FrameType` to `FRAME_TYPE_`.
 fn prefix(name: &str) -> String {
     let mut prefix = String::new();
     for (index, letter) in name.chars().enumerate() {
@@ -117,8 +117,8 @@ fn prefix(name: &str) -> String {
     prefix + "_"
 }
 
-/// What ends in `;`, `{` or `}`, without comments and line ends, with the line on
-/// which it begins.
+/// Splits text into statements ending in `;`, `{` or `}`, without comments and newlines, each with
+/// its first line number.
 fn statements(text: &str) -> Vec<(usize, String)> {
     let mut found = Vec::new();
     let mut current = String::new();

@@ -1,4 +1,4 @@
-//! The rows of the registry, one by one, and what has none.
+//! Checks each registry row, and finds constants without a row.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,7 @@ pub(super) fn check(tree: &Tree, constants: &Constants, protos: &Protos, report:
 struct Seen<'a> {
     constants: &'a Constants,
     protos: &'a Protos,
-    /// Constants that have a row, and where.
+    /// Constants that have a row, with its location.
     named: BTreeMap<String, (String, usize)>,
     report: &'a mut Report,
 }
@@ -99,11 +99,11 @@ impl Seen<'_> {
             let unit = table.cell(row, "unit").filter(|cell| !is_none(cell)).unwrap_or("");
             let said = tables::value(table.cell(row, "value").unwrap_or(""), unit)?;
             match (said, &held) {
-                // Seconds that the wire counts are a plain number in code.
+                // Seconds on the wire are a plain number in code.
                 (Value::Millis(millis), Value::Number(_)) if unit == "s" => {
                     Value::Number(millis / 1000)
                 }
-                // A list of one is written like a number.
+                // A one-element list is written like a number.
                 (Value::Number(one), Value::List(_)) => Value::List(vec![one]),
                 (said, _) => said,
             }
@@ -111,7 +111,7 @@ impl Seen<'_> {
         same(&said, &held, constant, &found.file, found.line)
     }
 
-    /// What has no row and should have one.
+    /// Reports items that need a row and have none.
     fn check_rest(&mut self) {
         for (path, constant) in self.constants.iter().filter(|(_, constant)| constant.owed) {
             if !self.named.contains_key(path) {
@@ -135,7 +135,8 @@ fn same(said: &Value, held: &Value, name: &str, file: &str, line: usize) -> Resu
     Err(format!("says {said}, but {name} is {held} ({file}:{line}); make them agree"))
 }
 
-/// `sign/card` goes with `label::SIGN_CARD`, `Auth` with `FRAME_TYPE_AUTH`.
+/// Checks that a name matches its constant: `sign/card` matches `label::SIGN_CARD`, and `Auth`
+/// matches `FRAME_TYPE_AUTH`.
 fn named_alike(name: &str, constant: &str) -> Result<(), String> {
     let letters = |text: &str| -> String {
         text.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase()

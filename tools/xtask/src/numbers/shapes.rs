@@ -1,4 +1,4 @@
-//! The registry's rows of protobuf fields, of methods and of what is kept free.
+//! Checks the registry's rows for protobuf fields, methods and reserved ranges.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use super::proto::Protos;
 use super::tables::{Table, bare};
 use crate::report::Report;
 
-/// What the tables of the registry listed so far.
+/// The messages and methods that the registry has listed so far.
 pub(super) struct Shapes<'a> {
     protos: &'a Protos,
     messages: BTreeSet<String>,
@@ -22,7 +22,8 @@ impl<'a> Shapes<'a> {
         Self { protos, messages: BTreeSet::new(), methods: BTreeSet::new() }
     }
 
-    /// Rows `message | fields | free from`, such as `Auth | 1 identity · 2 version | 3`.
+    /// Checks rows of the form `message | fields | free from`, such as
+    /// `Auth | 1 identity · 2 version | 3`.
     pub(super) fn check_fields(&mut self, table: &Table<'_>, report: &mut Report) {
         for row in &table.rows {
             let message = bare(table.cell(row, "message").unwrap_or(""));
@@ -33,7 +34,7 @@ impl<'a> Shapes<'a> {
                 Some(held) if held.0 != said => {
                     Some(format!("{message} has the fields {}; make them agree", held.0))
                 }
-                // What was given and withdrawn is not given again, so more may be kept.
+                // Retired numbers are not reused, so the free range may start higher.
                 Some(held) => match table.cell(row, "free from").unwrap_or("").parse::<i128>() {
                     Ok(free) if free > held.1 => None,
                     _ => Some(format!(
@@ -51,7 +52,7 @@ impl<'a> Shapes<'a> {
         }
     }
 
-    /// The fields of a message as a row lists them, and the last number.
+    /// Returns a message's fields as a row lists them, and the highest field number.
     fn fields_of(&self, message: &str) -> Option<(String, i128)> {
         self.protos.messages.get(message)?;
         let of = |number: i128| (message.to_owned(), number);
@@ -66,7 +67,7 @@ impl<'a> Shapes<'a> {
         Some((if texts.is_empty() { "–".to_owned() } else { texts.join(" · ") }, last))
     }
 
-    /// Rows `name | from | to | for`: no code lies in a range that is kept free.
+    /// Checks rows of the form `name | from | to | for`: no code may be in a reserved range.
     pub(super) fn check_reserved(
         &self,
         table: &Table<'_>,
@@ -104,7 +105,7 @@ impl<'a> Shapes<'a> {
         }
     }
 
-    /// Rows `method | kind` below a heading that names the service.
+    /// Checks rows of the form `method | kind`, under a heading that names the service.
     pub(super) fn check_methods(&mut self, table: &Table<'_>, report: &mut Report) {
         let service = table.heading.split('`').nth(1).unwrap_or("");
         for row in &table.rows {
@@ -125,7 +126,7 @@ impl<'a> Shapes<'a> {
         }
     }
 
-    /// What stands in proto and in no row.
+    /// Reports proto items that have no row.
     pub(super) fn check_rest(&self, report: &mut Report) {
         for (message, (file, line)) in &self.protos.messages {
             if !self.messages.contains(message) {

@@ -1,4 +1,4 @@
-//! The tables of the spec, and the numbers in their cells.
+//! Parses the spec's tables and the numbers in their cells.
 
 use super::expr::{Value, number};
 
@@ -19,7 +19,7 @@ pub(super) struct Row<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// All tables of a file that have a header.
+    /// Returns all tables of a file that have a header.
     pub(super) fn all(text: &'a str) -> Vec<Self> {
         let mut tables: Vec<Self> = Vec::new();
         let (mut heading, mut inside, mut fenced) = ("", false, false);
@@ -47,12 +47,12 @@ impl<'a> Table<'a> {
         tables
     }
 
-    /// Whether the header has a column of this name.
+    /// Returns true if the header has this column.
     pub(super) fn has(&self, column: &str) -> bool {
         self.columns.contains(&column)
     }
 
-    /// What stands in a row below a column.
+    /// Returns a row's cell in the given column.
     pub(super) fn cell(&self, row: &Row<'a>, column: &str) -> Option<&'a str> {
         let at = self.columns.iter().position(|name| *name == column)?;
         row.cells.get(at).copied()
@@ -64,18 +64,18 @@ fn cells(line: &str) -> Vec<&str> {
     line.strip_suffix('|').unwrap_or(line).split('|').map(str::trim).collect()
 }
 
-/// The text of a cell without its backticks.
+/// Strips a cell's backticks.
 pub(super) fn bare(cell: &str) -> &str {
     cell.trim_matches('`')
 }
 
-/// Whether a cell says that there is nothing.
+/// Returns true if a cell is empty or a dash.
 pub(super) fn is_none(cell: &str) -> bool {
     matches!(cell, "" | "–" | "-" | "—")
 }
 
-/// What a value says with its unit: `67,017` and `bytes`, `256, 512`, `0x8001`,
-/// `14` and `d`. The unit may stand behind the number too: `64 KiB`.
+/// Parses a value with its unit: `67,017` and `bytes`, `256, 512`, `0x8001`, `14` and `d`. The unit
+/// may also follow the number: `64 KiB`.
 pub(super) fn value(cell: &str, unit: &str) -> Result<Value, String> {
     let parts: Vec<&str> = bare(cell).split(", ").collect();
     let mut values = Vec::new();
@@ -98,7 +98,7 @@ pub(super) fn value(cell: &str, unit: &str) -> Result<Value, String> {
         .map(Value::List)
 }
 
-/// Takes the commas between thousands out, and no others.
+/// Removes thousands separators, rejecting misplaced commas.
 fn thousands(digits: &str) -> Result<String, String> {
     let mut groups = digits.split(',');
     let first = groups.next().unwrap_or("");

@@ -1,4 +1,4 @@
-//! A small tree whose numbers agree, and one fault at a time in it.
+//! Tests on a small consistent tree, with one error introduced at a time.
 
 use super::*;
 
@@ -153,7 +153,7 @@ const FILES: [(&str, &str); 8] = [
     ("proto/tortalk/v1/link.proto", PROTO),
 ];
 
-/// The faults of the small tree after one change.
+/// Returns the errors in the small tree after one change.
 fn faults(path: &str, from: &str, to: &str) -> Vec<String> {
     let mut files = FILES.map(|(path, text)| (path, text.to_owned()));
     let file = files.iter_mut().find(|file| file.0 == path).expect("one of the files");
@@ -165,7 +165,7 @@ fn faults(path: &str, from: &str, to: &str) -> Vec<String> {
     report.lines()
 }
 
-/// That a change makes exactly one fault, which says this.
+/// Asserts that a change causes exactly one error, which contains `says`.
 #[track_caller]
 fn one_fault(path: &str, from: &str, to: &str, says: &str) {
     let found = faults(path, from, to);
@@ -175,7 +175,7 @@ fn one_fault(path: &str, from: &str, to: &str, says: &str) {
 #[test]
 fn nothing_is_wrong_with_what_agrees() {
     assert_eq!(faults(REGISTRY, "", ""), Vec::<String>::new());
-    // The other way to write a value.
+    // The alternative notations for a value.
     for (from, to) in [("| 64 KiB | |", "| 65,536 | bytes |"), ("| 14 | d |", "| 336 | h |")] {
         assert_eq!(faults(REGISTRY, from, to), Vec::<String>::new());
     }

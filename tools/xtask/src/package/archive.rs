@@ -1,4 +1,4 @@
-//! One archive with all programs, which run from any folder.
+//! A single archive with all programs, which run from any directory.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,7 +9,7 @@ use super::staging::{Kind, Staging};
 use super::{Release, manual, said};
 use crate::report::Outcome;
 
-/// Makes `tortalk-VERSION-ARCHITECTURE.tar.gz`.
+/// Builds `tortalk-VERSION-ARCHITECTURE.tar.gz`.
 pub(super) fn make(
     programs: &Programs,
     libraries: &Libraries,

@@ -1,4 +1,4 @@
-//! Every package at work in a clean Debian, as the people who install it have it.
+//! Installs and tests every package in a clean Debian system.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::process::Command;
 use super::{Release, at, said};
 use crate::report::Outcome;
 
-/// Runs `packaging/check/NAME` for each name, with the files beside it; whether all of them work.
+/// Runs `packaging/check/NAME` for each name, with its files. Returns true if all pass.
 pub(super) fn run(checks: &[(&str, Vec<PathBuf>)], release: &Release) -> Outcome<bool> {
     if said(Command::new("id").arg("-u"))? != "0" {
         return Err("--check needs root, because it mounts a clean system".to_owned());
@@ -23,7 +23,7 @@ pub(super) fn run(checks: &[(&str, Vec<PathBuf>)], release: &Release) -> Outcome
     Ok(all_work)
 }
 
-/// What Debian says of its packages. Its errors are faults, and its warnings advice.
+/// Runs lintian on the packages. Errors fail the check; warnings are advisory.
 fn lint(files: &[PathBuf]) -> Outcome<bool> {
     let packages = files.iter().filter(|file| file.extension().is_some_and(|end| end == "deb"));
     let mut lintian = Command::new("lintian");
@@ -46,8 +46,8 @@ fn works(name: &str, files: &[PathBuf], clean: &Path, release: &Release) -> Outc
     succeeds(&mut inside)
 }
 
-/// The smallest Debian, of the version that runs here, for whose C library the programs are built.
-/// It is kept for the next time.
+/// Bootstraps a minimal Debian of the host's release, whose C library the binaries are built for.
+/// It is cached for later runs.
 fn clean_system(out: &Path) -> Outcome<PathBuf> {
     let clean = out.join("clean-system");
     if clean.is_dir() {
@@ -58,7 +58,7 @@ fn clean_system(out: &Path) -> Outcome<PathBuf> {
     let version = text.lines().find_map(|line| line.strip_prefix("VERSION_CODENAME="));
     let version = version.ok_or_else(|| at(release, &"has no VERSION_CODENAME"))?;
     println!("bootstrapping a clean {version}; this takes minutes, and the result is cached");
-    // Under its name only when it is whole.
+    // Move it into place only once it is complete.
     let begun = out.join("clean-system.begun");
     if begun.exists() {
         fs::remove_dir_all(&begun).map_err(|error| at(&begun, &error))?;

@@ -1,4 +1,4 @@
-//! Packages for Debian and what descends from it.
+//! Packages for Debian and its derivatives.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,13 +10,13 @@ use super::staging::{Kind, Staging, files};
 use super::{Release, at, manual, said};
 use crate::report::Outcome;
 
-/// One package. What lies in `packaging/NAME/` goes into it as it is, at the same place.
+/// A package. The files in `packaging/NAME/` are included unchanged, at the same paths.
 pub(super) struct Package {
     name: &'static str,
     programs: &'static [&'static str],
-    /// Where the libraries come from, as cargo calls it.
+    /// The cargo packages whose dependencies it contains.
     crates: &'static [&'static str],
-    /// What else goes into it.
+    /// Adds the package's other files.
     extras: fn(&Staging, &Programs, &Release) -> Outcome<()>,
 }
 
@@ -38,7 +38,7 @@ pub(super) const PACKAGES: [Package; 2] = [
     },
 ];
 
-/// Shells with the place where each looks for what completes a command.
+/// Each shell with the path of its completion script.
 const SHELLS: [(&str, &str); 3] = [
     ("bash", "usr/share/bash-completion/completions/tortalk"),
     ("fish", "usr/share/fish/vendor_completions.d/tortalk.fish"),
@@ -47,7 +47,7 @@ const SHELLS: [(&str, &str); 3] = [
 
 const ID: &str = "org.tortalk.Desktop";
 
-/// Makes `NAME_VERSION_ARCHITECTURE.deb`.
+/// Builds `NAME_VERSION_ARCHITECTURE.deb`.
 pub(super) fn make(
     package: &Package,
     programs: &Programs,
@@ -78,7 +78,7 @@ pub(super) fn make(
     let file = release.out.join(file);
     let mut build = Command::new("dpkg-deb");
     build.env("SOURCE_DATE_EPOCH", &release.epoch);
-    // Not every machine that it is for can unpack what is the default elsewhere.
+    // Use xz: not every target system can unpack the default format of other distributions.
     build.args(["-Zxz", &format!("-z{}", release.level), "--root-owner-group", "--build"]);
     build.arg(staging.path()).arg(&file);
     said(&mut build)?;
@@ -120,7 +120,7 @@ fn changelog(name: &str, release: &Release) -> Outcome<String> {
     ))
 }
 
-/// Writes what dpkg reads, of everything that stands there until now.
+/// Writes the dpkg control files for everything staged so far.
 fn describe(
     staging: &Staging,
     package: &Package,

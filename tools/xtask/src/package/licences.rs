@@ -1,4 +1,4 @@
-//! The libraries that a program was built with, and the licences that ask to be shown with it.
+//! Collects a program's third-party libraries and the licence texts that must accompany it.
 
 mod debian;
 mod expression;
@@ -18,19 +18,19 @@ use crate::report::Outcome;
 const BEGIN: &str = "These programs include third-party libraries and fonts. Each licence text\n\
                      is followed by the components that it applies to.\n";
 
-/// What somebody else made and a program has in it.
+/// A third-party component of a program.
 struct Library {
-    /// With its version.
+    /// Name and version.
     name: String,
-    /// As an expression of SPDX.
+    /// An SPDX expression.
     licence: String,
-    /// Where its source is, if it says so.
+    /// Source location, if declared.
     source: String,
-    /// What its licence asks to be shown.
+    /// The texts that its licence requires to be distributed.
     texts: Vec<String>,
 }
 
-/// All that may be in a program of ours.
+/// All third-party components that our programs may contain.
 pub(super) struct Libraries {
     tree: tree::Tree,
     standard: Library,
@@ -46,12 +46,11 @@ impl Libraries {
         })
     }
 
-    /// All texts, each once, for what the programs of some packages of the workspace are built
-    /// with.
+    /// Returns the deduplicated licence texts for the dependencies of the given workspace packages.
     ///
     /// # Errors
     ///
-    /// A library whose licence asks for a text that is nowhere.
+    /// If a library's licence requires a text that cannot be found.
     pub(super) fn notices(&self, packages: &[&str]) -> Outcome<String> {
         let libraries = self.tree.below(packages)?.into_iter().map(texts::library);
         let libraries = libraries.collect::<Outcome<Vec<_>>>()?;
@@ -62,7 +61,7 @@ impl Libraries {
     }
 }
 
-/// The fonts that the window carries: `NAME.ttf.gz` with `NAME-LICENSE…` beside it.
+/// Returns the desktop app's bundled fonts: each `NAME.ttf.gz` with its `NAME-LICENSE…`.
 fn fonts(folder: &Path) -> Outcome<Vec<Library>> {
     let mut fonts = Vec::new();
     for file in staging::files(folder)? {
@@ -80,7 +79,7 @@ fn fonts(folder: &Path) -> Outcome<Vec<Library>> {
     Ok(fonts)
 }
 
-/// Texts that differ in spaces and line ends alone are one.
+/// Joins the notices, merging texts that differ only in whitespace.
 fn join(libraries: &[&Library]) -> String {
     let mut texts: BTreeMap<String, (&str, BTreeSet<String>)> = BTreeMap::new();
     for library in libraries {

@@ -1,4 +1,4 @@
-//! Manual pages: what a program says of itself with `--help`, for those who look there first.
+//! Generates manual pages from a program's `--help` output.
 
 use std::fs;
 use std::path::Path;
@@ -8,20 +8,20 @@ use super::programs::NAMES;
 use super::{Release, at, said};
 use crate::report::Outcome;
 
-/// So wide that every paragraph is one line: `man` breaks them for whoever reads.
+/// Wide enough to keep each paragraph on one line; `man` wraps them for the reader.
 const COLUMNS: &str = "1000";
 
-/// What the help of each command repeats: a heading, and all of the options of many.
+/// Boilerplate in each command's help: a heading, and the only option of many commands.
 const EVERY: &str = "Global options";
 const HELP: &str = "-h, --help  Print help";
 
-/// From here on, a line goes on with what was said of a term.
+/// Indentation from which a line continues the description of a term.
 const DEEP: usize = 8;
 
-/// A heading of the help with the lines below it. What stands first has none.
+/// A help section: its heading and text. The first section has no heading.
 type Part<'a> = (&'a str, String);
 
-/// The page of a program: what holds for all of it, then each of its commands.
+/// Returns a program's manual page: the general sections, then each command.
 pub(super) fn page(program: &Path, name: &str, release: &Release) -> Outcome<String> {
     let help = help(program, &[])?;
     let parts = parts(&help);
@@ -31,7 +31,7 @@ pub(super) fn page(program: &Path, name: &str, release: &Release) -> Outcome<Str
     for name in commands(&parts) {
         command(&mut page, program, &[name])?;
     }
-    // What it does not say itself.
+    // Hand-written sections that the help does not cover.
     let more = release.root.join("packaging/manual").join(name);
     page += &fs::read_to_string(&more).map_err(|error| at(&more, &error))?;
     let others = NAMES.iter().filter(|other| **other != name);
@@ -40,7 +40,7 @@ pub(super) fn page(program: &Path, name: &str, release: &Release) -> Outcome<Str
     Ok(page)
 }
 
-/// The help without colours or settings of whoever makes the page.
+/// Returns the help text, unaffected by the builder's colours or environment.
 fn help(program: &Path, command: &[&str]) -> Outcome<String> {
     let mut program = Command::new(program);
     said(program.env_clear().env("COLUMNS", COLUMNS).args(command).arg("--help"))
@@ -68,7 +68,7 @@ fn parts(help: &str) -> Vec<Part<'_>> {
     parts
 }
 
-/// The sections about the whole program, in the order of all manual pages.
+/// Returns the general sections, in the conventional order of manual pages.
 fn head(name: &str, parts: &[Part<'_>]) -> String {
     let about = parts.first().and_then(|(_, text)| text.lines().next()).unwrap_or_default();
     let mut page = format!(".SH NAME\n{} \\- {}\n", escape(name), escape(about));
@@ -86,7 +86,7 @@ fn head(name: &str, parts: &[Part<'_>]) -> String {
     page
 }
 
-/// Adds a command and those below it, without what is said of the whole program.
+/// Appends a command and its subcommands, omitting the global options.
 fn command(page: &mut String, program: &Path, path: &[&str]) -> Outcome<()> {
     let help = help(program, path)?;
     let parts = parts(&help);
@@ -106,7 +106,7 @@ fn command(page: &mut String, program: &Path, path: &[&str]) -> Outcome<()> {
     Ok(())
 }
 
-/// The names below `Commands:`, without that of the help itself.
+/// Returns the names under `Commands:`, except `help`.
 fn commands<'a>(parts: &'a [Part<'_>]) -> impl Iterator<Item = &'a str> {
     let list = parts.iter().filter(|(heading, _)| *heading == "Commands");
     list.flat_map(|(_, text)| text.lines())
@@ -114,7 +114,7 @@ fn commands<'a>(parts: &'a [Part<'_>]) -> impl Iterator<Item = &'a str> {
         .filter(|name| *name != "help")
 }
 
-/// Text as the typesetter wants it: paragraphs, and terms with what they mean.
+/// Converts help text to roff paragraphs and tagged paragraphs.
 fn set(heading: &str, text: &str) -> String {
     if heading == "Examples" {
         let lines: String = text.lines().map(|line| escape(line) + "\n").collect();
@@ -139,7 +139,7 @@ fn set(heading: &str, text: &str) -> String {
     page
 }
 
-/// Nothing of it is an order to the typesetter, and what is copied from the page works.
+/// Escapes a line so that roff finds no requests in it and text copied from the page works.
 fn escape(line: &str) -> String {
     let mut escaped = String::new();
     for letter in line.chars() {

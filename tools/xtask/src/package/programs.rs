@@ -1,4 +1,4 @@
-//! The programs, made small: what a debugger wants to know of them is kept in a file of its own.
+//! Builds the binaries and splits their debug information into separate files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,15 +10,15 @@ use crate::report::Outcome;
 
 pub(super) const NAMES: [&str; 3] = ["tortalk", "tortalk-desktop", "tortalk-relay"];
 
-/// The profile in the root `Cargo.toml` that differs from `release` by debug information.
+/// The profile in the root `Cargo.toml` that is `release` plus debug information.
 const PROFILE: &str = "packaged";
 
-/// The folder with the programs as they are packed.
+/// The directory of stripped binaries.
 pub(super) struct Programs {
     pub(super) folder: PathBuf,
 }
 
-/// Builds all programs and returns their folder.
+/// Builds all programs and returns their directory.
 pub(super) fn build(root: &Path) -> Outcome<PathBuf> {
     let mut cargo = repo::cargo();
     cargo.current_dir(root).args(["build", "--locked", "--profile", PROFILE]);
@@ -32,7 +32,7 @@ pub(super) fn build(root: &Path) -> Outcome<PathBuf> {
     Ok(root.join("target").join(PROFILE))
 }
 
-/// Copies the programs and takes out of each what `NAME.debug` then has.
+/// Copies the binaries and moves the debug information of each into `NAME.debug`.
 pub(super) fn split(built: &Path, release: &Release) -> Outcome<Programs> {
     let folder = release.out.join("programs");
     let debug = release.out.join("debug");
@@ -55,10 +55,10 @@ pub(super) fn split(built: &Path, release: &Release) -> Outcome<Programs> {
 fn split_one(program: &Path, debug: &Path) -> Outcome<()> {
     let mut keep = Command::new("objcopy");
     said(keep.arg("--only-keep-debug").arg(program).arg(debug))?;
-    // It is data, though its source was a program.
+    // The debug file is data, although it was copied from an executable.
     staging::set_mode(debug, 0o644)?;
     said(Command::new("strip").arg("--strip-all").arg(program))?;
-    // A debugger finds the file by this name, and knows by a checksum that it is the right one.
+    // A debugger finds the file by this name and verifies it by checksum.
     let link = format!("--add-gnu-debuglink={}", debug.display());
     said(Command::new("objcopy").arg(link).arg(program))?;
     Ok(())
@@ -69,7 +69,7 @@ impl Programs {
         self.folder.join(name)
     }
 
-    /// The oldest C library that all of these run with.
+    /// Returns the oldest glibc version that all these binaries run with.
     pub(super) fn c_library(&self, names: &[&str]) -> Outcome<String> {
         let mut newest = (0, 0);
         for name in names {
@@ -83,7 +83,7 @@ impl Programs {
     }
 }
 
-/// The highest `GLIBC_x.y` in what `objdump -p` prints.
+/// Returns the highest `GLIBC_x.y` in the output of `objdump -p`.
 fn newest_glibc(headers: &str) -> (u32, u32) {
     let versions = headers.split_whitespace().filter_map(|word| {
         let mut numbers = word.strip_prefix("GLIBC_")?.split('.').map(str::parse);

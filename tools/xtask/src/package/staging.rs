@@ -1,4 +1,5 @@
-//! A folder as it will stand on somebody's machine. Modes are set, not left to who builds.
+//! A staging directory that mirrors the installed layout. File modes are set explicitly,
+//! independent of the builder.
 
 use std::fs::{self, Permissions};
 use std::io::Write as _;
@@ -9,12 +10,12 @@ use std::process::{Command, Stdio};
 use super::at;
 use crate::report::Outcome;
 
-/// Gone when dropped.
+/// A staging directory, removed on drop.
 pub(super) struct Staging {
     folder: tempfile::TempDir,
 }
 
-/// Whether a file is a program.
+/// The kind of a file, which determines its mode.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Data,
@@ -39,14 +40,14 @@ impl Staging {
         set_mode(&target, if kind == Kind::Program { 0o755 } else { 0o644 })
     }
 
-    /// Copies one file; it is a program when its source is one.
+    /// Copies one file, preserving its executable bit.
     pub(super) fn copy(&self, from: &Path, path: &str) -> Outcome<()> {
         let bytes = fs::read(from).map_err(|error| at(from, &error))?;
         let mode = fs::metadata(from).map_err(|error| at(from, &error))?.permissions().mode();
         self.write(path, &bytes, if mode & 0o100 == 0 { Kind::Data } else { Kind::Program })
     }
 
-    /// Copies what is below `from` to the same places here.
+    /// Copies all files under `from` to the same relative paths.
     pub(super) fn copy_all(&self, from: &Path) -> Outcome<()> {
         for path in files(from)? {
             self.copy(&from.join(&path), &path)?;
@@ -54,7 +55,7 @@ impl Staging {
         Ok(())
     }
 
-    /// Compresses as Debian wants it for documents: as small as can be, and without a date.
+    /// Writes a gzipped document as Debian requires: maximum compression and no timestamp.
     pub(super) fn write_gz(&self, path: &str, text: &str) -> Outcome<()> {
         let failed = |error| format!("gzip: {error}");
         let mut gzip = Command::new("gzip");
@@ -62,7 +63,7 @@ impl Staging {
         let mut gzip = gzip.spawn().map_err(failed)?;
         let stdin = gzip.stdin.take();
         let bytes = std::thread::scope(|scope| {
-            // Written beside the reading, or both would wait once a pipe is full.
+            // Write concurrently with reading, or a full pipe would deadlock.
             let written = scope
                 .spawn(move || stdin.map_or(Ok(()), |mut stdin| stdin.write_all(text.as_bytes())));
             let output = gzip.wait_with_output().map_err(failed)?;
@@ -75,7 +76,7 @@ impl Staging {
         self.write(path, &bytes, Kind::Data)
     }
 
-    /// The path of a file below here, whose folders are made.
+    /// Creates a staged file's parent directories and returns its path.
     fn make_way(&self, path: &str) -> Outcome<PathBuf> {
         let target = self.path().join(path);
         let mut folder = self.path().to_owned();
@@ -90,7 +91,7 @@ impl Staging {
     }
 }
 
-/// The files below a folder, as paths with forward slashes, sorted.
+/// Returns the files under a directory as sorted paths with forward slashes.
 pub(super) fn files(folder: &Path) -> Outcome<Vec<String>> {
     let mut found = Vec::new();
     let mut open = vec![String::new()];

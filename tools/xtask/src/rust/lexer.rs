@@ -2,8 +2,8 @@
 
 use super::is_word;
 
-/// The code and the comments of `text`, each as long as `text` with blanks in
-/// place of what is not theirs. Line ends stand in both.
+/// Returns the code and the comments of `text`, each as long as `text` with the other parts
+/// blanked. Both keep the newlines.
 pub(super) fn split(text: &str) -> (String, String) {
     let mut lexer = Lexer { bytes: text.as_bytes(), at: 0, code: Vec::new(), comments: Vec::new() };
     while lexer.at < lexer.bytes.len() {
@@ -20,7 +20,7 @@ struct Lexer<'a> {
     comments: Vec<u8>,
 }
 
-/// Which of the two texts keeps a byte.
+/// The output text that keeps a byte.
 #[derive(Clone, Copy, PartialEq)]
 enum Keep {
     Code,
@@ -50,7 +50,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// Keeps the opening of a literal and its last quote, blanks what is between.
+    /// Keeps a literal's opening and its last quote, and blanks its content.
     fn literal(&mut self, open: usize, len: usize) {
         self.take(open, Keep::Code);
         if len > open {
@@ -68,7 +68,7 @@ impl Lexer<'_> {
         self.at += len;
     }
 
-    /// The lengths of the opening and of the whole of a raw string that starts here.
+    /// Returns the opening's length and the total length of a raw string that starts here.
     fn raw_string(&self) -> Option<(usize, usize)> {
         if self.at > 0 && is_word(self.bytes[self.at - 1]) {
             return None;
@@ -120,7 +120,7 @@ fn string_len(rest: &[u8]) -> usize {
     rest.len()
 }
 
-/// The length of a character literal, or `None` for a lifetime.
+/// Returns the length of a character literal, or `None` for a lifetime.
 fn char_len(rest: &[u8]) -> Option<usize> {
     if rest.get(1) == Some(&b'\\') {
         let end = rest.iter().skip(3).position(|&b| b == b'\'')?;

@@ -1,4 +1,4 @@
-//! One `tortalk run --json` in a process of its own, driven line by line.
+//! Drives a `tortalk run --json` child process line by line.
 
 use std::collections::VecDeque;
 use std::ffi::OsStr;
@@ -13,21 +13,21 @@ use serde_json::{Value, json};
 
 use super::Problem;
 
-/// Longer than anything takes that is going to happen at all.
+/// Default timeout, longer than any operation that will complete.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Between two questions about what no event tells.
+/// Polling interval for state that no event reports.
 const ASK_AGAIN_AFTER: Duration = Duration::from_millis(20);
 
-/// The start of a command that runs behind `wrapper` and ends with this program, however that
-/// ends: for those that read no input whose end could tell them.
+/// Returns a command that runs under `wrapper` and is killed when this program exits, for any
+/// reason. For children that do not read standard input and so cannot see it close.
 pub(crate) fn bound<W: AsRef<OsStr>>(wrapper: &[W]) -> Command {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", "--"]).args(wrapper);
     command
 }
 
-/// Starts what [`bound`] has begun.
+/// Spawns a command created by [`bound`].
 pub(crate) fn start_bound(command: &mut Command) -> Result<std::process::Child, Problem> {
     let started = command.stdin(Stdio::null()).spawn();
     started.map_err(|error| format!("cannot start setpriv ({error}): install util-linux"))
@@ -39,7 +39,7 @@ pub(crate) struct Program {
     pub(crate) path: PathBuf,
 }
 
-/// A profile in a folder of its own.
+/// A profile in its own directory.
 pub(crate) struct Profile {
     pub(crate) dir: PathBuf,
     pub(crate) address: String,
@@ -57,7 +57,7 @@ pub(crate) struct Child {
 }
 
 impl Program {
-    /// Makes a profile whose node keeps to `settings`.
+    /// Creates a profile with the given `settings`.
     pub(crate) fn init(&self, dir: &Path, name: &str, settings: &str) -> Result<Profile, Problem> {
         self.say(dir, &["init", "--name", name])?;
         fs::write(dir.join("settings.toml"), settings)
@@ -65,7 +65,7 @@ impl Program {
         self.known(dir)
     }
 
-    /// The profile that is in a folder.
+    /// Reads the profile in a directory.
     pub(crate) fn known(&self, dir: &Path) -> Result<Profile, Problem> {
         let address = self.say(dir, &["address"])?;
         let field = |name: &str| {
@@ -82,13 +82,13 @@ impl Program {
         })
     }
 
-    /// Runs one command to its end and returns the object that it printed.
+    /// Runs a command to completion and returns the JSON object it printed.
     pub(crate) fn say(&self, dir: &Path, arguments: &[&str]) -> Result<Value, Problem> {
         let mut lines = self.say_lines(dir, arguments)?;
         lines.pop().ok_or_else(|| format!("tortalk {}: no output", arguments.join(" ")))
     }
 
-    /// Runs one command to its end and returns the lines that it printed.
+    /// Runs a command to completion and returns the JSON lines it printed.
     pub(crate) fn say_lines(&self, dir: &Path, arguments: &[&str]) -> Result<Vec<Value>, Problem> {
         let mut command = self.command(dir);
         let output = command.arg("--json").args(arguments).output();
@@ -109,12 +109,12 @@ impl Program {
         command
     }
 
-    /// Starts the profile's node and waits until it says that it is ready.
+    /// Starts the profile's node and waits until it reports that it is ready.
     pub(crate) fn run(&self, profile: &Profile) -> Result<Child, Problem> {
         self.run_under::<&str>(profile, &[])
     }
 
-    /// The same behind another program, such as strace and its options.
+    /// Starts the node under a wrapper program, such as strace with its options.
     pub(crate) fn run_under<W: AsRef<OsStr>>(
         &self,
         profile: &Profile,
@@ -156,13 +156,13 @@ impl Child {
         self.process.id()
     }
 
-    /// Sends a request and waits for its answer.
+    /// Sends a request and waits for its response.
     pub(crate) fn request(&mut self, request: Value) -> Result<Value, Problem> {
         let id = self.post(request)?;
         self.answer(id)
     }
 
-    /// Sends a request without waiting; the answer bears the returned id.
+    /// Sends a request without waiting, and returns the id of its response.
     pub(crate) fn post(&mut self, mut request: Value) -> Result<u64, Problem> {
         let id = self.next_id;
         self.next_id += 1;
@@ -174,7 +174,7 @@ impl Child {
         Ok(id)
     }
 
-    /// Asks the same again and again until the answer fits; what `fits` makes of it.
+    /// Repeats a request until `fits` returns a value, and returns that value.
     pub(crate) fn ask_until<T>(
         &mut self,
         what: &str,
@@ -184,7 +184,7 @@ impl Child {
         self.ask_within(PATIENCE, what, request, fits)
     }
 
-    /// The same with a time of its own.
+    /// The same, with an explicit timeout.
     pub(crate) fn ask_within<T>(
         &mut self,
         patience: Duration,
@@ -213,7 +213,7 @@ impl Child {
         }
     }
 
-    /// Waits for the first line, kept or new, that fits; it is taken out.
+    /// Waits for the first buffered or new line that matches, and removes it.
     pub(crate) fn wait_for(
         &mut self,
         what: &str,
@@ -222,7 +222,7 @@ impl Child {
         self.wait_within(PATIENCE, what, fits)
     }
 
-    /// The same with a time of its own.
+    /// The same, with an explicit timeout.
     pub(crate) fn wait_within(
         &mut self,
         patience: Duration,
@@ -250,23 +250,23 @@ impl Child {
         }
     }
 
-    /// Everything that the node has said and nobody has waited for.
+    /// Returns all of the node's output that has not been consumed.
     pub(crate) fn drain(&mut self) -> Vec<Value> {
         self.events.extend(self.lines.try_iter());
         self.events.drain(..).collect()
     }
 
-    /// Ends the process as a power cut would, and returns its last lines.
+    /// Kills the process without warning, and returns its remaining lines.
     pub(crate) fn kill(mut self) -> Result<Vec<Value>, Problem> {
         self.process.kill().map_err(|error| format!("cannot kill: {error}"))?;
         self.process.wait().map_err(|error| format!("cannot wait: {error}"))?;
-        // The reader ends with the pipe: all that the process wrote is there.
+        // The reader stops when the pipe closes, so this collects all output.
         let rest: Vec<Value> = self.lines.iter().collect();
         self.events.extend(rest);
         Ok(self.events.drain(..).collect())
     }
 
-    /// Asks the node to end and waits until it has.
+    /// Asks the node to stop and waits for it to exit.
     pub(crate) fn stop(mut self) -> Result<(), Problem> {
         self.post(json!({"do": "stop"}))?;
         self.process.wait().map_err(|error| format!("cannot wait: {error}"))?;
@@ -276,20 +276,20 @@ impl Child {
 
 impl Drop for Child {
     fn drop(&mut self) {
-        // Both fail when it has ended already, which is what is wanted.
+        // Both calls fail if the process has already exited, which is fine.
         let _ended = self.process.kill();
         let _reaped = self.process.wait();
     }
 }
 
-/// Makes each the other's contact and waits until they are linked.
+/// Makes two nodes mutual contacts and waits until they are linked.
 pub(crate) fn befriend(
     a: (&mut Child, &Profile),
     b: (&mut Child, &Profile),
 ) -> Result<(), Problem> {
     a.0.request(json!({"do": "add", "address": b.1.address, "name": "other"}))?;
     b.0.request(json!({"do": "add", "address": a.1.address, "name": "other"}))?;
-    // A first message each way: both hold the other's card when it is delivered.
+    // Once a first message is delivered each way, both have the other's card.
     for child in [a.0, b.0] {
         let queued = child.request(json!({"do": "send", "to": "other", "text": "warm-up"}))?;
         wait_delivered(child, &queued["message_id"])?;
@@ -297,7 +297,7 @@ pub(crate) fn befriend(
     Ok(())
 }
 
-/// Gives each the other's card, as files would: they need not be linked.
+/// Exchanges two nodes' cards out of band; they need not be linked.
 pub(crate) fn acquaint(
     (a, a_name): (&mut Child, &str),
     (b, b_name): (&mut Child, &str),
@@ -312,13 +312,13 @@ pub(crate) fn own_card(child: &mut Child) -> Result<Value, Problem> {
     Ok(child.request(json!({"do": "own_card"}))?["card"].clone())
 }
 
-/// Waits until a node's card names the relay on this host: the node is registered
+/// Waits until a node's card lists the relay at `host`, which means that the node is registered
 /// there.
 pub(crate) fn registered(child: &mut Child, host: &str) -> Result<(), Problem> {
     names_relay(child, host.as_bytes())
 }
 
-/// The same by the relay's key, in hexadecimal digits: an onion service has no name in a card.
+/// The same by the relay's hex key, because a card has no host name for an onion service.
 pub(crate) fn registered_with(child: &mut Child, key: &str) -> Result<(), Problem> {
     let digits = key.as_bytes().chunks(2).filter_map(|pair| std::str::from_utf8(pair).ok());
     let key: Result<Vec<u8>, _> = digits.map(|pair| u8::from_str_radix(pair, 16)).collect();
@@ -363,7 +363,7 @@ pub(crate) fn wait_delivered(child: &mut Child, message_id: &Value) -> Result<()
     child.wait_for("delivery", delivered).map(|_| ())
 }
 
-/// Settings that keep a node on loopback, with beacons as the only discovery.
+/// Settings that confine a node to loopback, with beacons as the only discovery.
 pub(crate) const LOOPBACK: &str =
     "[network]\ninterfaces = [\"lo\"]\nbeacons = true\nmdns = false\n";
 

@@ -1,10 +1,8 @@
-//! The power goes off at every moment of a piece of work, and the stores are
-//! opened again.
+//! Simulates a power loss at every point of a workload, and reopens the stores.
 //!
-//! Each store has a program that records itself working, makes of the record what
-//! a disk may hold at every moment, and opens that: `tortalk_testkit::crash`. They
-//! are examples of the crates whose stores they open, since this program builds on
-//! none of ours.
+//! Each store has a program that records its own workload, derives the possible disk images at
+//! every point, and opens them (`tortalk_testkit::crash`). These programs are examples of the
+//! stores' crates, because xtask depends on none of our crates.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -62,8 +60,8 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     Ok(holds)
 }
 
-/// Builds both programs at once, so that what they share is built once, and that as the whole
-/// workspace has it; the folder in which they are.
+/// Builds both programs in one run with the whole workspace's features, so that shared dependencies
+/// are built once. Returns their directory.
 fn build() -> Result<PathBuf, Problem> {
     let root = repo::root()?;
     let mut cargo = repo::cargo();
@@ -80,7 +78,7 @@ fn build() -> Result<PathBuf, Problem> {
     Ok(root.join(target).join("release").join("examples"))
 }
 
-/// Whether one store keeps its promises.
+/// Sweeps one store. Returns true if it keeps its guarantees.
 fn sweep(options: &Options, program: &Path) -> Result<bool, Problem> {
     let mut sweep = Command::new(program);
     let mut with = |name: &str, value: &str| {

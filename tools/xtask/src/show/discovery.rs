@@ -1,4 +1,4 @@
-//! From the start of a process to its first authenticated link, tables empty.
+//! Measures the time from process start to the first authenticated link, with empty tables.
 
 use std::time::Duration;
 

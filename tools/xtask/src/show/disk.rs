@@ -1,4 +1,4 @@
-//! How fast this disk makes four kilobytes durable, here and now.
+//! Measures how fast this disk currently makes 4 KiB durable.
 
 use std::fs::{File, OpenOptions};
 use std::io::{Seek as _, SeekFrom, Write as _};
@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use super::Problem;
 
-/// A preallocated file whose first block is written and synced again and again.
+/// A preallocated file whose first block is repeatedly written and synced.
 pub(crate) struct Disk {
     file: File,
     block: Vec<u8>,

@@ -1,7 +1,7 @@
-//! Two people who never share a network or an hour online, in virtual time.
+//! Scenarios with two users who never share a network or an hour online, in virtual time.
 //!
-//! They are tests of the machine with real stores; what they tell is printed here
-//! as a table, and they decide.
+//! They are tests of the state machine with real stores. Their output is printed as a table, and
+//! their result is the verdict.
 
 use std::collections::BTreeMap;
 use std::process::Stdio;
@@ -9,9 +9,9 @@ use std::process::Stdio;
 use super::Problem;
 use crate::repo;
 
-/// The tests, by the beginning of their names, and how many there are.
+/// The tests' name prefix and their number.
 const TESTS: (&str, usize) = ("distance::", 3);
-/// Lines that are told begin so; then follow story, day, hour, who and what.
+/// Prefix of an output line; scenario, day, hour, actor and event follow.
 const MARK: &str = "@\t";
 
 pub(crate) fn run() -> Result<bool, Problem> {
@@ -33,10 +33,10 @@ pub(crate) fn run() -> Result<bool, Problem> {
     Ok(output.status.success())
 }
 
-/// What was told, story by story; those of several threads are mixed.
+/// Groups the output by scenario, since lines from several threads are interleaved.
 fn table(said: &str) -> String {
     let mut stories: BTreeMap<&str, String> = BTreeMap::new();
-    // With one thread a test's first line follows its name.
+    // With one thread, a test's first line follows its name on the same line.
     for line in said.lines().filter_map(|line| Some(&line[line.find(MARK)?..])) {
         let mut fields = line[MARK.len()..].splitn(5, '\t');
         let mut next = || fields.next().unwrap_or_default();

@@ -1,9 +1,8 @@
-//! Hosts with networks of their own, on this machine: network namespaces, joined
-//! by cables (veth pairs) to bridges.
+//! Virtual hosts on this host: network namespaces, connected to bridges by veth pairs.
 //!
-//! All of it is made inside one more namespace, in which this program runs itself
-//! again ([`super::namespace::enter`]). No host has a route to anything but what it is joined to.
-//! Nothing has a name outside: when the processes have ended, nothing is left.
+//! Everything is created inside one outer namespace, in which this program re-executes itself
+//! ([`super::namespace::enter`]). A host has routes only to what it is connected to. Nothing is
+//! named outside, so nothing remains once the processes exit.
 
 use std::fmt::Debug;
 use std::io::{BufRead as _, BufReader};
@@ -23,7 +22,7 @@ pub(crate) mod leaks;
 pub(crate) mod safety;
 mod tor;
 
-/// Something like a switch, with the addresses 10.77.`number`.0/24.
+/// A virtual switch for the subnet 10.77.`number`.0/24.
 pub(crate) struct Bridge {
     name: String,
     number: u8,
@@ -37,19 +36,19 @@ impl Bridge {
         Ok(Self { name, number })
     }
 
-    /// The address of a host on it.
+    /// Returns the address of a host on it.
     pub(crate) fn address(&self, host: u8) -> String {
         format!("10.77.{}.{host}", self.number)
     }
 
-    /// Lets this program reach one address behind a host on it.
+    /// Adds a route from this program to one address behind a host on the bridge.
     pub(crate) fn look_in(&self, to: &str, host: u8) -> Result<(), Problem> {
         ip(&["addr", "add", &format!("{}/24", self.address(254)), "dev", &self.name])?;
         ip(&["route", "add", to, "via", &self.address(host)])
     }
 }
 
-/// A network namespace. It is there as long as a process in it lives.
+/// A network namespace, which exists as long as a process in it runs.
 pub(crate) struct Host {
     keeper: Child,
     cables: usize,
@@ -57,7 +56,7 @@ pub(crate) struct Host {
 
 impl Host {
     pub(crate) fn new() -> Result<Self, Problem> {
-        // `cat` ends with its input, so also when this program is killed.
+        // `cat` exits when its input closes, even if this program is killed.
         let mut keeper = Command::new("unshare")
             .args(["-n", "sh", "-c", "ip link set lo up && echo up && exec cat"])
             .stdin(Stdio::piped())
@@ -77,8 +76,8 @@ impl Host {
         }
     }
 
-    /// Joins it to a bridge, with the address of this number there. Returns the
-    /// cable's other end, in the bridge.
+    /// Connects the host to a bridge with the given host number. Returns the bridge's end of the
+    /// veth pair.
     pub(crate) fn join(&mut self, bridge: &Bridge, number: u8) -> Result<Port, Problem> {
         let inner = format!("lan{}", self.cables);
         let outer = format!("{}p{number}", bridge.name);
@@ -87,7 +86,7 @@ impl Host {
         ip(&["link", "add", &outer, "type", "veth", "peer", "name", &inner, "netns", &pid])?;
         ip(&["link", "set", &outer, "master", &bridge.name, "up"])?;
         let address = bridge.address(number);
-        // One segment a packet, as on a real cable: every header is counted.
+        // One segment per packet, as on a real wire, so that every header is counted.
         self.shell(&format!(
             "ip addr add {address}/24 dev {inner} && \
              ip link set {inner} gso_max_segs 1 && ip link set {inner} up"
@@ -95,7 +94,7 @@ impl Host {
         Ok(Port(outer))
     }
 
-    /// Gives it one more interface of this name, on a cable that leads nowhere.
+    /// Adds an interface with this name that is connected to nothing.
     pub(crate) fn plug_in(&self, name: &str) -> Result<(), Problem> {
         let pid = self.keeper.id().to_string();
         let outer = format!("{name}x");
@@ -103,7 +102,7 @@ impl Host {
         ip(&["link", "set", &outer, "up"])
     }
 
-    /// Runs a web server on this port of its loopback, until it is dropped.
+    /// Runs a web server on this port of the host's loopback until the result is dropped.
     pub(crate) fn serve_web(&self, port: u16) -> Result<Kept, Problem> {
         let mut server = bound(&self.wrapper());
         server.args(["python3", "-m", "http.server", &port.to_string(), "--bind", "127.0.0.1"]);
@@ -113,24 +112,24 @@ impl Host {
         Ok(server)
     }
 
-    /// Lets the host reach one address through a neighbour.
+    /// Adds a route to one address through a neighbour.
     pub(crate) fn route(&self, to: &str, through: &str) -> Result<(), Problem> {
         self.shell(&format!("ip route add {to} via {through}")).map(|_| ())
     }
 
-    /// What the system says about the way to an address; `Err` where there is none.
+    /// Returns the system's route to an address, or `Err` if there is none.
     pub(crate) fn way_to(&self, address: &str) -> Result<String, Problem> {
         self.shell(&format!("ip route get {address}"))
     }
 
-    /// Runs a line of shell there and returns what it prints.
+    /// Runs a shell command on the host and returns its output.
     pub(crate) fn shell(&self, line: &str) -> Result<String, Problem> {
         let wrapper = self.wrapper();
         let (program, options) = wrapper.split_first().ok_or("no wrapper")?;
         done(Command::new(program).args(options).args(["sh", "-c", line]))
     }
 
-    /// What stands before a command that is to run there. The process keeps its id.
+    /// Returns the command prefix that runs a program on the host. The process keeps its pid.
     pub(crate) fn wrapper(&self) -> Vec<String> {
         let target = self.keeper.id().to_string();
         ["nsenter", "--target", &target, "--net", "--"].map(str::to_owned).to_vec()
@@ -144,7 +143,7 @@ impl Drop for Host {
     }
 }
 
-/// A process that ends when this is dropped.
+/// A child process that is killed on drop.
 pub(crate) struct Kept(Child);
 
 impl Drop for Kept {
@@ -154,10 +153,10 @@ impl Drop for Kept {
     }
 }
 
-/// Where a host's cable goes into its bridge.
+/// The bridge's end of a host's veth pair.
 pub(crate) struct Port(String);
 
-/// What went over cables, Ethernet headers included.
+/// Traffic counters, including Ethernet headers.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Traffic {
     pub(crate) bytes: u64,
@@ -165,8 +164,8 @@ pub(crate) struct Traffic {
 }
 
 impl Traffic {
-    /// What the hosts behind these ports have sent so far. What is sent to several
-    /// counts once.
+    /// Returns what the hosts behind these ports have sent so far. A packet to several hosts counts
+    /// once.
     pub(crate) fn from_hosts(ports: &[Port]) -> Result<Self, Problem> {
         let text = done(Command::new("ip").args(["-s", "-j", "link", "show"]))?;
         let links: Vec<Value> =
@@ -189,10 +188,10 @@ impl Traffic {
 }
 
 const LOOK_AGAIN_AFTER: Duration = Duration::from_millis(100);
-/// Whatever is at rest at all is at rest by then.
+/// Timeout for a value to become stable.
 const REST_MAX: Duration = Duration::from_secs(180);
 
-/// Looks until what is seen fits and has stayed the same for a while.
+/// Polls until the value matches and has been stable for `at_rest_after`.
 fn unchanged<T: PartialEq + Debug>(
     what: &str,
     at_rest_after: Duration,
@@ -216,7 +215,7 @@ fn unchanged<T: PartialEq + Debug>(
     }
 }
 
-/// How many envelopes a node carries for others.
+/// Returns the number of envelopes a node carries for others.
 fn carried(node: &mut super::child::Child) -> Result<u64, Problem> {
     let status = node.request(json!({"do": "status"}))?;
     let carried = status["carried"]["envelopes"].as_u64();

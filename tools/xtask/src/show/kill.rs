@@ -1,10 +1,9 @@
-//! Kill -9 at random moments of a conversation, again and again.
+//! Repeatedly kills processes with SIGKILL at random points of a conversation.
 //!
-//! A round sends a few messages, kills one of the processes after a random wait,
-//! starts it again, and waits until all is delivered. It counts only if at least
-//! one message was not confirmed at the kill. What the sender answered with
-//! "queued" has to be in the recipient's history, once, and the sender has to
-//! learn of it.
+//! A round sends a few messages, kills one process after a random delay, restarts it, and waits
+//! until everything is delivered. It counts only if at least one message was unconfirmed at the
+//! kill. Every message that the sender reported as "queued" must be in the recipient's history
+//! exactly once, and the sender must learn of the delivery.
 
 mod talk;
 
@@ -43,7 +42,7 @@ pub(crate) struct Options {
     relay: RelayBuild,
 }
 
-/// What is between the sender and the recipient.
+/// The route between sender and recipient.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Way {
     /// A direct link
@@ -54,9 +53,9 @@ enum Way {
     Relay,
 }
 
-/// A round that takes longer than this has waited for something: it is shown.
+/// A round that takes longer than this has stalled, and is reported.
 const SLOW: Duration = Duration::from_secs(5);
-/// A broken program is stopped when so many rounds were counted and it has failed.
+/// A mutant run stops after this many counted rounds once it has failed.
 const BROKEN_ROUNDS: usize = 10;
 
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
@@ -86,7 +85,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     Ok(all.round == Round::default())
 }
 
-/// One conversation to its end.
+/// Runs one conversation to completion.
 fn work(
     options: &Options,
     worker: usize,
@@ -99,7 +98,7 @@ fn work(
     let broken = crate::mutants::is_chosen();
     let mut talk = Talk::start(program, options.path, relay, dir)?;
     let mut random = Random(options.seed + ((worker as u64) << 32));
-    // Moments from before the first byte to after the last receipt of a round.
+    // Kill times range from before a round's first byte to after its last receipt.
     let undisturbed = talk.undisturbed(options.messages)? * 5 / 4;
     let longest = u64::try_from(undisturbed.as_micros()).unwrap_or(u64::MAX);
     let mut tally = Tally::default();
@@ -129,7 +128,7 @@ fn work(
         }
         tally.round.add(round);
         if broken && tally.round.has_fault() && tally.counted >= BROKEN_ROUNDS.min(rounds) {
-            break; // It was shown.
+            break; // Detected.
         }
     }
     talk.check_links()?;
@@ -137,7 +136,7 @@ fn work(
     Ok(tally)
 }
 
-/// What came of many rounds.
+/// Accumulated results of many rounds.
 #[derive(Default)]
 struct Tally {
     by_step: BTreeMap<(Victim, Step), usize>,
@@ -150,13 +149,13 @@ struct Tally {
 }
 
 impl Tally {
-    /// Notes how long it took until all was delivered after a kill.
+    /// Records the time from a kill until everything was delivered.
     fn settled(&mut self, took: Duration) {
         self.slow += usize::from(took > SLOW);
         self.slowest = self.slowest.max(took);
     }
 
-    /// Counts a round by how far its least advanced message had come.
+    /// Records a round under the progress of its least advanced message.
     fn note(&mut self, victim: Victim, least: Step) {
         if least < Step::Delivered {
             self.counted += 1;

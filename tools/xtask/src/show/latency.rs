@@ -1,5 +1,5 @@
-//! From the request to the recipient's receipt: sealed, signed, durable at both
-//! ends, and back.
+//! Measures latency from the request to the recipient's receipt, including sealing, signing,
+//! commits at both ends and the round trip.
 
 use std::time::{Duration, Instant};
 
@@ -31,7 +31,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let mut disk = Disk::new(folder.path())?;
     let mut samples = Vec::new();
     for number in 0..options.messages {
-        // The disk's mood is measured between the messages, in the same run.
+        // Disk latency varies, so sample it between the messages of the same run.
         disk.sample()?;
         let text = format!("message {number}: two lines at most, as people write them");
         let started = Instant::now();

@@ -1,31 +1,30 @@
-//! A network of our own: nothing in it reaches, or is reached from, outside.
+//! An isolated network namespace, with no route in or out.
 
 use std::process::{Command, Stdio};
 
 use super::Problem;
 
-/// Set for the process that runs inside.
+/// Environment variable that is set for the process inside the namespace.
 const INSIDE: &str = "TORTALK_SHOW_INSIDE_NAMESPACE";
 
-/// One pair of joined interfaces, for two nodes in one namespace.
+/// One veth pair, for two nodes in one namespace.
 pub(crate) const ONE_PAIR: &str = "ip link add lan0 type veth peer name lan1\n\
     ip addr add 10.77.0.1/24 dev lan0\n\
     ip link set lan0 up\n\
     ip link set lan1 up\n";
 
-/// Goes on only inside a new network namespace that `setup`, lines of shell, has
-/// furnished: outside, this process becomes `unshare` and then this program again,
-/// with `arguments`.
+/// Returns only inside a new network namespace, configured by the shell script `setup`. Outside
+/// one, this process execs `unshare` and then itself again with `arguments`.
 ///
-/// The namespace has no name. It is gone, with all that is in it, as soon as the
-/// last process in it has ended, whatever ended it.
+/// The namespace is anonymous, so it disappears with all its contents when its last process exits,
+/// for whatever reason.
 pub(crate) fn enter(arguments: &[String], setup: &str) -> Result<(), Problem> {
     if std::env::var_os(INSIDE).is_some() {
         return Ok(());
     }
     let this = std::env::current_exe()
         .map_err(|error| format!("cannot find the current executable: {error}"))?;
-    // As root without, as a user with a user namespace around it.
+    // Non-root users also need a user namespace.
     let is_root = Command::new("id").arg("-u").output().is_ok_and(|out| out.stdout == b"0\n");
     let flags = if is_root { "-n" } else { "-rn" };
     check(flags)?;
@@ -36,7 +35,7 @@ pub(crate) fn enter(arguments: &[String], setup: &str) -> Result<(), Problem> {
     Err(become_it(&mut command))
 }
 
-/// Returns only when that fails.
+/// Execs the command; returns only on failure.
 #[cfg(unix)]
 fn become_it(command: &mut Command) -> Problem {
     use std::os::unix::process::CommandExt as _;
@@ -48,7 +47,7 @@ fn become_it(_command: &mut Command) -> Problem {
     "network namespaces need Linux".to_owned()
 }
 
-/// Whether there can be namespaces here, and the program that furnishes them.
+/// Checks that namespaces can be created and that `ip` is installed.
 fn check(flags: &str) -> Result<(), Problem> {
     for (program, arguments, package) in
         [("unshare", [flags, "true"], "util-linux"), ("ip", ["-Version", ""], "iproute2")]

@@ -1,6 +1,6 @@
-//! Random choices that can be made again.
+//! Seeded random numbers.
 
-/// SplitMix64: repeatable, and good enough to choose moments.
+/// SplitMix64: deterministic, and good enough for choosing delays.
 pub(crate) struct Random(pub(crate) u64);
 
 impl Random {
@@ -12,7 +12,7 @@ impl Random {
         mixed ^ (mixed >> 31)
     }
 
-    /// A number below `end`.
+    /// Returns a number below `end`.
     pub(crate) const fn below(&mut self, end: usize) -> usize {
         (self.next() % end as u64) as usize
     }

@@ -1,4 +1,4 @@
-//! One `tortalk-relay` in a process of its own.
+//! Runs a `tortalk-relay` child process.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};
@@ -19,7 +19,7 @@ pub(crate) struct RelayBuild {
 }
 
 impl RelayBuild {
-    /// Builds the relay in release form, unless there is one.
+    /// Builds the relay in release mode, unless a binary was given.
     pub(crate) fn program(&self) -> Result<PathBuf, Problem> {
         match &self.relay_binary {
             Some(path) => Ok(path.clone()),
@@ -28,21 +28,21 @@ impl RelayBuild {
     }
 }
 
-/// A relay with its folder. Killed when dropped.
+/// A relay with its directory. Killed on drop.
 pub(crate) struct Relay {
     program: PathBuf,
     dir: PathBuf,
     wrapper: Vec<String>,
     listen: String,
-    /// What clients pin, in hexadecimal digits.
+    /// The hex key that clients pin.
     pub(crate) key: String,
     process: Option<Child>,
     metrics: Option<SocketAddr>,
 }
 
 impl Relay {
-    /// Makes a relay that is going to listen on this address and port, behind
-    /// `wrapper` where that is not empty.
+    /// Initialises a relay that will listen on `listen`, running under `wrapper` unless that is
+    /// empty.
     pub(crate) fn init(
         program: &Path,
         dir: &Path,
@@ -66,7 +66,7 @@ impl Relay {
         })
     }
 
-    /// Makes one that has an onion service and listens nowhere else.
+    /// Initialises a relay that listens only on an onion service.
     pub(crate) fn init_onion(
         program: &Path,
         dir: &Path,
@@ -75,7 +75,7 @@ impl Relay {
         Self::init(program, dir, "", wrapper)
     }
 
-    /// What stands in the settings of a node whose relay this is.
+    /// Returns the settings for a node that uses this relay.
     pub(crate) fn settings(&self) -> String {
         format!(
             "[[relays]]\nurl = \"http://{}\"\nkey = \"{}\"\ninsecure = true\n",
@@ -87,13 +87,13 @@ impl Relay {
         self.listen.is_empty() || self.listen.contains(".onion:")
     }
 
-    /// Starts it and waits until it listens.
+    /// Starts the relay and waits until it listens.
     pub(crate) fn start(&mut self) -> Result<(), Problem> {
         let mut command = bound(&self.wrapper);
         command.arg(&self.program).arg("run").arg("--data").arg(&self.dir);
         if let Some((ip, _)) = self.listen.rsplit_once(':').filter(|_| !self.is_onion()) {
             command.args(["--listen", &self.listen]);
-            // Everybody here has one address; the limit for one address is not on trial.
+            // All clients share one address, and the per-address limit is not under test.
             command.args(["--shared-source", ip]);
             command.args(["--metrics", &format!("{ip}:0")]);
         } else {
@@ -126,7 +126,7 @@ impl Relay {
         }
     }
 
-    /// Ends the process as a power cut would.
+    /// Kills the process without warning.
     pub(crate) fn kill(&mut self) -> Result<(), Problem> {
         let mut process = self.process.take().ok_or("the relay is not running")?;
         process.kill().map_err(|error| format!("cannot kill: {error}"))?;
@@ -134,7 +134,7 @@ impl Relay {
         Ok(())
     }
 
-    /// One of the relay's own counters.
+    /// Reads one of the relay's counters.
     pub(crate) fn counter(&self, name: &str) -> Result<u64, Problem> {
         let address = self.metrics.ok_or("the relay has no counters")?;
         let asked = || -> std::io::Result<String> {

@@ -1,11 +1,10 @@
-//! Between every write and every promise a completed sync, seen from outside.
+//! Verifies externally that a sync completes between every write and its acknowledgement.
 //!
-//! Both nodes run under strace. Whatever a node sends to its peer (`Ack`,
-//! receipts, messages) or prints (answers, events) is a promise about its
-//! store. So none may leave while the write-ahead log holds bytes that were not
-//! synced, and between what came in (a request to send, an envelope) and what
-//! leaves next there has to be a sync. One message is under way at a time, so
-//! what leaves is about what came in.
+//! Both nodes run under strace. Everything a node sends to its peer (`Ack`, receipts, messages) or
+//! prints (responses, events) is a promise about its store. So no output may occur while the
+//! write-ahead log has unsynced bytes, and there must be a sync between an input (a send request or
+//! an envelope) and the next output. Only one message is in flight at a time, so each output
+//! belongs to the preceding input.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -40,8 +39,8 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let mut b = program.run_under(&bob, &strace(&traces[1].display().to_string()))?;
     a.wait_for("the link", |line| line["event"] == "peer_up")?;
     b.wait_for("the link", |line| line["event"] == "peer_up")?;
-    // What a new link says first follows from nothing that is stored. It is over
-    // when a message is through; then the judging begins.
+    // A new link's first frames do not depend on stored data. They are done once a message is
+    // through, so checking starts after that.
     let queued = a.request(json!({"do": "send", "to": "other", "text": "before"}))?;
     wait_delivered(&mut a, &queued["message_id"])?;
     for node in [&mut a, &mut b] {
@@ -52,7 +51,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         let queued = a.request(json!({"do": "send", "to": "other", "text": text}))?;
         wait_delivered(&mut a, &queued["message_id"])?;
         b.wait_for("the message", |line| line["message"]["text"] == *text)?;
-        // Answered between two commits: then both nodes are at rest.
+        // Requests are answered between commits, so both nodes are idle afterwards.
         a.request(json!({"do": "status"}))?;
         b.request(json!({"do": "status"}))?;
     }
@@ -72,7 +71,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         for line in seen.early.iter().take(3) {
             println!("  early: {line}");
         }
-        // Fewer would mean that the trace did not show what it is read for.
+        // Fewer would mean that the trace did not capture the workload.
         let seen_enough = |count: usize| count >= options.messages;
         let enough = [seen.inputs, seen.syncs, seen.promises].into_iter().all(seen_enough);
         if !enough {
@@ -97,12 +96,12 @@ struct Seen {
     early: Vec<String>,
 }
 
-/// A request that changes nothing; the trace is judged from it on.
+/// A read-only request that marks the start of the checked part of the trace.
 const MARK: &str = "nearby";
-/// Less than the smallest envelope, more than anything else that is sent here.
+/// Smaller than the smallest envelope, and larger than anything else sent here.
 const ENVELOPE_MIN: i64 = 1000;
 
-/// What one node's trace says.
+/// Analyses one node's trace.
 fn judge(path: &Path) -> Result<Seen, Problem> {
     let trace = fs::read_to_string(path)
         .map_err(|error| format!("{}: {error} (is strace installed?)", path.display()))?;
@@ -113,7 +112,7 @@ fn judge(path: &Path) -> Result<Seen, Problem> {
         let call = call.trim_start();
         if let Some(start) = call.strip_suffix("<unfinished ...>") {
             unfinished.insert(thread, start);
-            // What leaves has left when the call begins; all else counts at its end.
+            // Output counts from the start of its call, everything else from the end.
             if leaves(start) {
                 judge.note(start, "");
             }
@@ -129,8 +128,7 @@ fn judge(path: &Path) -> Result<Seen, Problem> {
     Ok(judge.seen)
 }
 
-/// Whether a call takes something out of the process: to the peer or to whoever
-/// reads its output.
+/// Returns true if a call sends data to the peer or to standard output.
 fn leaves(call: &str) -> bool {
     let writes = ["write(", "writev(", "sendto(", "sendmsg("];
     let to_peer = call.contains("<TCP") || call.contains("<socket:");
@@ -140,17 +138,17 @@ fn leaves(call: &str) -> bool {
 
 #[derive(Default)]
 struct Judge {
-    /// The mark was seen.
+    /// True once the marker was seen.
     begun: bool,
-    /// The log holds bytes that were not synced.
+    /// True while the write-ahead log has unsynced bytes.
     unsynced: bool,
-    /// Something came in that has to be stored before anything leaves.
+    /// True if an input must be stored before the next output.
     owed: bool,
     seen: Seen,
 }
 
 impl Judge {
-    /// A call and the end of it, with its result.
+    /// Processes a call, given its start and its end with the result.
     fn note(&mut self, call: &str, end: &str) {
         let result = end.rsplit("= ").next().and_then(|text| text.split(' ').next());
         let result: i64 = result.and_then(|text| text.parse().ok()).unwrap_or(-1);
@@ -177,9 +175,9 @@ impl Judge {
     }
 }
 
-/// Whether a call brought a request to send, or bytes enough for an envelope.
+/// Returns true if a call read a send request, or enough bytes for an envelope.
 fn comes_in(call: &str, end: &str, result: i64) -> bool {
-    // What was read stands at the end of a call that had to wait.
+    // For a call that blocked, the data is printed with its end.
     let request = call.starts_with("read(0<pipe:") && end.contains("send");
     let envelope = call.starts_with("recvfrom(") && call.contains("<TCP") && result > ENVELOPE_MIN;
     request || envelope

@@ -1,8 +1,8 @@
-//! Percentiles, printed.
+//! Percentiles and their formatting.
 
 use std::time::Duration;
 
-/// The `percent`-th percentile of some durations (nearest rank).
+/// Returns the `percent`-th percentile of the samples (nearest rank).
 pub(crate) fn percentile(samples: &[Duration], percent: usize) -> Duration {
     let mut sorted = samples.to_vec();
     sorted.sort_unstable();
@@ -10,12 +10,12 @@ pub(crate) fn percentile(samples: &[Duration], percent: usize) -> Duration {
     sorted.get(rank - 1).copied().unwrap_or_default()
 }
 
-/// Milliseconds with two decimals.
+/// Formats a duration as milliseconds with two decimals.
 pub(crate) fn ms(duration: Duration) -> String {
     format!("{:.2} ms", duration.as_secs_f64() * 1000.0)
 }
 
-/// Prints a figure beside its limit; whether it is within.
+/// Prints a measurement next to its limit. Returns true if it is within the limit.
 pub(crate) fn against(what: &str, found: Duration, limit: Duration) -> bool {
     let ratio = found.as_secs_f64() / limit.as_secs_f64().max(f64::MIN_POSITIVE);
     let verdict = if found <= limit { "within" } else { "OVER" };

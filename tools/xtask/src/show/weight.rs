@@ -1,9 +1,8 @@
-//! What a node's engine does for one event when there are thousands of contacts and a million
-//! messages, and how soon such a node is ready.
+//! Measures the engine's CPU time per event, and the startup time, of a node with thousands of
+//! contacts and a million messages.
 //!
-//! Everything that a node decides and stores is done by one thread. The processor time that
-//! this thread takes for an event is what all others wait for; it is read from the kernel, so
-//! that the disk's mood and other programs do not count.
+//! A single thread makes all of a node's decisions and writes, so its CPU time for one event delays
+//! all others. That time is read from the kernel, to exclude disk latency and other programs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,9 +19,9 @@ use crate::repo;
 
 const EVENT_MAX: Duration = Duration::from_millis(1);
 const START_MAX: Duration = Duration::from_secs(1);
-/// The thread is at rest when it has done nothing for so long; the disk may take a while.
+/// The thread counts as idle after this long without CPU use, which allows for disk waits.
 const REST: Duration = Duration::from_millis(50);
-/// Where the relay listens.
+/// The relay's listen address.
 const HOST: &str = "127.0.0.1";
 const PORT: u16 = 45_890;
 
@@ -100,10 +99,10 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     Ok(holds)
 }
 
-/// Something that happens to a node again and again.
+/// An event to measure repeatedly.
 struct Event {
     name: &'static str,
-    /// So many things come to the engine one after the other.
+    /// Number of consecutive engine inputs it causes.
     steps: u32,
     happens: fn(&mut Child, &mut Child, usize) -> Result<(), Problem>,
 }
@@ -111,7 +110,7 @@ struct Event {
 const EVENTS: [Event; 5] = [
     Event {
         name: "text to an offline contact",
-        // The request, and the relay's word.
+        // The request and the relay's response.
         steps: 2,
         happens: |alice, _, n| {
             let to = format!("person {}", 100 + n);
@@ -157,7 +156,7 @@ const EVENTS: [Event; 5] = [
     },
 ];
 
-/// Makes the profile, by the example of the crate that knows how.
+/// Generates the profile with the node crate's `large_profile` example.
 fn fill(options: &Options, dir: &Path, relay_key: &str) -> Result<(), Problem> {
     let mut cargo = repo::cargo();
     cargo.current_dir(repo::root()?);
@@ -169,7 +168,7 @@ fn fill(options: &Options, dir: &Path, relay_key: &str) -> Result<(), Problem> {
     if status.success() { Ok(()) } else { Err("the profile was not created".to_owned()) }
 }
 
-/// The thread of a node that decides and stores.
+/// CPU accounting for a node's engine thread.
 struct Engine {
     schedule: PathBuf,
     seen: Duration,
@@ -188,21 +187,21 @@ impl Engine {
         Err("the node has no thread named engine".to_owned())
     }
 
-    /// The processor time that it took so far.
+    /// Returns its total CPU time.
     fn total(&self) -> Duration {
         let text = fs::read_to_string(&self.schedule).unwrap_or_default();
         let first = text.split_whitespace().next().and_then(|number| number.parse().ok());
         Duration::from_nanos(first.unwrap_or(0))
     }
 
-    /// What it took since it was asked last.
+    /// Returns its CPU time since the last call.
     fn since(&mut self) -> Duration {
         let now = self.total();
         let before = core::mem::replace(&mut self.seen, now);
         self.seen.saturating_sub(before)
     }
 
-    /// Waits until it has nothing more to do; what it took since it was asked last.
+    /// Waits until it is idle, and returns its CPU time since the last call.
     fn rest(&mut self) -> Duration {
         let mut last = self.total();
         loop {

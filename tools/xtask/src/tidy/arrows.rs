@@ -1,10 +1,10 @@
-//! Which crate may build on which, and who may name which library.
+//! Checks the allowed dependencies between our crates and on third-party libraries.
 
 use super::{Dependency, SANS_IO, Section, dependencies};
 use crate::repo::{self, Tree};
 use crate::report::Report;
 
-/// Arrows between our crates: left may name right. Anything else is a fault.
+/// Allowed dependencies between our crates: each crate may depend on those listed, and no others.
 const ARROWS: &[(&str, &[&str])] = &[
     ("textnorm", &[]),
     // The deprecated name of `textnorm`.
@@ -98,22 +98,22 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("xtask", &[]),
 ];
 
-/// What every crate may use in its tests.
+/// Dev-dependencies that every crate may use.
 const TEST_ARROWS: &[&str] = &["testkit"];
 
-/// What single crates may use in their tests besides.
+/// Additional dev-dependencies of individual crates.
 const TEST_ARROWS_OF: &[(&str, &[&str])] = &[
     ("mesh", &["store", "link"]),
-    // A second store, to which the first is held.
+    // A second store implementation, to test the first against.
     ("relay", &["relay-memory"]),
-    // What a node says to relays is tried on a real one.
+    // The node's relay client is tested against a real relay.
     ("net", &["relay"]),
     ("node", &["relay"]),
-    // And what the doctor says of them.
+    // So are the doctor's relay checks.
     ("cli", &["relay", "keys"]),
 ];
 
-/// All libraries that a sans-IO crate may build on.
+/// All libraries that each sans-IO crate may depend on.
 const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("model", &["blake2", "thiserror", "zeroize"]),
     (
@@ -137,7 +137,8 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("textnorm", &["icu_casemap", "icu_normalizer"]),
 ];
 
-/// Libraries that only these crates may name outside tests. A star ends a prefix.
+/// Libraries that only the listed crates may depend on outside tests. A trailing `*` matches any
+/// suffix.
 const NAMED_BY: &[(&str, &[&str])] = &[
     ("blake2", &["model", "link", "testkit"]),
     ("ed25519-dalek", &["keys"]),
@@ -150,7 +151,7 @@ const NAMED_BY: &[(&str, &[&str])] = &[
     ("rusqlite", &["sqlite", "store", "relay"]),
     ("getrandom", &["discovery", "profile", "relay", "tor"]),
     ("hickory-proto", &["discovery"]),
-    // For tests alone.
+    // For tests only.
     ("libp2p-*", &[]),
     ("tokio-socks", &["tor"]),
     ("sha3", &["keys"]),
@@ -186,7 +187,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
             );
         }
     }
-    // The suite judges our code and anyone's, so it shares none with it.
+    // The suite tests any implementation, including ours, so it shares no code with it.
     let path = "conformance/Cargo.toml";
     for found in tree.text(path).and_then(|text| dependencies(text).ok()).unwrap_or_default() {
         if found.package.starts_with("tortalk-") && found.section != Section::Dev {

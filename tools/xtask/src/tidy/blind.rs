@@ -1,11 +1,11 @@
-//! What a program cannot do because nothing in its tree can.
+//! Checks that a program lacks a capability, because nothing in its dependency tree provides it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::repo::Tree;
 use crate::report::Report;
 
-/// Programs, and what nothing that they build on may be, however far down.
+/// Programs, each with the packages it must not depend on, even transitively.
 const BLIND: &[(&str, &[&str])] = &[("tortalk-relay", &["tortalk-seal", "orion"])];
 
 const LOCK: &str = "Cargo.lock";
@@ -34,8 +34,8 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
 }
 
-/// Names of packages with the names that they depend on. Two versions of one
-/// package count as one, which can only find more.
+/// Returns each package's dependencies, by name. Versions of a package are merged, which can only
+/// over-report.
 fn packages(lock: &str) -> Result<BTreeMap<String, BTreeSet<String>>, String> {
     let lock: toml::Table = toml::from_str(lock).map_err(|e| e.message().to_owned())?;
     let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -44,7 +44,7 @@ fn packages(lock: &str) -> Result<BTreeMap<String, BTreeSet<String>>, String> {
         let Some(name) = package.get("name").and_then(toml::Value::as_str) else { continue };
         let on = package.get("dependencies").and_then(toml::Value::as_array);
         let on = on.into_iter().flatten().filter_map(toml::Value::as_str);
-        // `name`, or `name version` where there are several.
+        // `name`, or `name version` if there are several versions.
         let on = on.filter_map(|entry| entry.split(' ').next()).map(str::to_owned);
         found.entry(name.to_owned()).or_default().extend(on);
     }

@@ -1,5 +1,5 @@
-//! What a frame means is decided in `wire`, `link` and `mesh` and nowhere else.
-//! The simulator looks at frames to judge those three.
+//! Checks that only `wire`, `link` and `mesh` interpret frames. The simulator inspects frames in
+//! order to check those three.
 
 use super::product_sources;
 use crate::repo::{self, Tree};
@@ -9,8 +9,8 @@ use crate::rust::closing;
 /// Crates that may match on frame types.
 const MATCHERS: &[&str] = &["wire", "link", "mesh", "sim"];
 
-/// Folders of crates that know the `Frame` of `wire`; elsewhere the word is
-/// someone else's (egui has one too).
+/// Returns true if a crate depends on `wire`. In other crates `Frame` is an unrelated type, such as
+/// egui's.
 fn knows_wire(tree: &Tree, name: &str) -> bool {
     let text = tree.text(&repo::crate_path(&format!("{name}/Cargo.toml"))).unwrap_or("");
     text.contains("tortalk-wire")
@@ -37,7 +37,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
 }
 
-/// Whether the path at `offset` stands where a pattern stands.
+/// Returns true if the path at `offset` is in pattern position.
 fn is_pattern(code: &str, offset: usize) -> bool {
     let before = &code[..offset];
     if before.ends_with(|c: char| c.is_alphanumeric() || c == '_') {
@@ -56,7 +56,7 @@ fn is_pattern(code: &str, offset: usize) -> bool {
     arm || binding || in_matches_macro(before)
 }
 
-/// Whether the text ends inside the brackets of `matches!` behind the first comma.
+/// Returns true if the text ends inside a `matches!`, after its first comma.
 fn in_matches_macro(before: &str) -> bool {
     before.rfind("matches!").is_some_and(|at| {
         let inside = &before[at..];

@@ -1,13 +1,13 @@
-//! What is switched off under the fuzzer, and where the fuzz targets stand.
+//! Checks where `cfg(fuzzing)` is used and how fuzz targets are laid out.
 
 use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::Source;
 
-/// The only files that may ask for `cfg(fuzzing)`, all of them roots of crates: there a module of
-/// hashes takes the place of cryptography, and private layouts get a door.
+/// The only files that may use `cfg(fuzzing)`, all of them crate roots. There it replaces
+/// cryptography with a hash-based module and exposes private layouts.
 const FILES: &[&str] = &[
-    // These refuse to be built with it.
+    // These refuse to compile with it.
     "crates/cli/src/main.rs",
     "crates/desktop/src/main.rs",
     "crates/relay/src/main.rs",
@@ -17,10 +17,10 @@ const FILES: &[&str] = &[
     "crates/store/src/lib.rs",
     "crates/tor/src/lib.rs",
 ];
-/// The module behind it in each of those crates.
+/// The module that it enables in each of those crates.
 const MODULE: &str = "/src/fuzzing.rs";
 
-/// Lines of a fuzz target: what it does stands in fuzz/src.
+/// Maximum lines of a fuzz target; its logic belongs in fuzz/src.
 const TARGET_LINES: usize = 20;
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
@@ -57,7 +57,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
 }
 
-/// Whether a word stands inside `cfg(…)`, `cfg!(…)` or `cfg_attr(…)`.
+/// Returns true if a word is inside `cfg(…)`, `cfg!(…)` or `cfg_attr(…)`.
 fn asks(source: &Source<'_>, offset: usize) -> bool {
     let line_start = source.code[..offset].rfind('\n').map_or(0, |at| at + 1);
     source.code[line_start..offset].contains("cfg")

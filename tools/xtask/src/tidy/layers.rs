@@ -1,4 +1,4 @@
-//! Folders of one crate that build on each other: none imports or calls one that comes after it.
+//! Checks the layering of modules within a crate: none imports or calls a higher layer.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -7,14 +7,14 @@ use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::{Source, closing, is_test_path, words};
 
-/// The parts of one crate.
+/// The layers of one crate.
 struct Layers {
     folder: &'static str,
-    /// In order. What stands beside them in the folder is below all of them.
+    /// The layers, lowest first. Other modules in the directory are below all of them.
     parts: &'static [&'static str],
-    /// Modules that join them, and so are above all.
+    /// Modules that combine the layers, and so are above all of them.
     joining: &'static [&'static str],
-    /// The type that has a field for each part, and methods in all of them: these are called
+    /// The type that has a field for each layer and methods in all of them, which can be called
     /// without an import.
     shared: Option<&'static str>,
 }
@@ -52,10 +52,10 @@ const CRATES: &[Layers] = &[
     },
 ];
 
-/// A file of such a crate.
+/// A source file of a layered crate.
 struct File<'a> {
     path: &'a str,
-    /// Its module, from the crate's root.
+    /// Its module path from the crate root.
     module: Vec<&'a str>,
     source: Source<'a>,
 }
@@ -83,7 +83,7 @@ impl Layers {
         let root = format!("crate::{}", inner.replace('/', "::"));
         for File { path, module, source } in files {
             for (line, part) in named_from_the_root(source, &root, module.len()) {
-                // The shared type is imported from where the parts are joined.
+                // The shared type is imported from the module that combines the layers.
                 if self.parts.contains(&&*part) && self.height(&part) > self.height(module[0]) {
                     let why =
                         format!("{part} is in a higher layer; move the shared code below both");
@@ -118,22 +118,22 @@ impl Layers {
         }
     }
 
-    /// `None` for what is below all parts.
+    /// Returns a module's layer index, or `None` if it is below all layers.
     fn height(&self, module: &str) -> Option<usize> {
         let above_all = self.joining.contains(&module).then_some(self.parts.len());
         above_all.or_else(|| self.parts.iter().position(|part| *part == module))
     }
 }
 
-/// The `impl` blocks of a type.
+/// Returns the `impl` blocks of a type.
 fn blocks_of(source: &Source<'_>, name: &str) -> Vec<Range<usize>> {
     let heads = source.code.match_indices(&format!("impl {name} {{")).collect::<Vec<_>>();
     let open = heads.into_iter().map(|(at, head)| at + head.len() - 1);
     open.map(|open| open..closing(&source.code, open)).collect()
 }
 
-/// The fields and methods of a type that a file names: behind `self` and `Self` in its blocks,
-/// and anywhere behind its name, as a type or as a variable.
+/// Returns the fields and methods of a type that a file uses: after `self` or `Self` in the type's
+/// blocks, and anywhere after its name, as a type or a variable.
 fn members_used<'a>(source: &'a Source<'_>, name: &str) -> Vec<(usize, &'a str)> {
     let blocks = blocks_of(source, name);
     let words: Vec<_> = source.words().collect();
@@ -148,8 +148,8 @@ fn members_used<'a>(source: &'a Source<'_>, name: &str) -> Vec<(usize, &'a str)>
     members.map(|pair| pair[1]).collect()
 }
 
-/// What a file names of the crate's root outside its tests, with the line. It lies `depth` modules
-/// below that root.
+/// Returns the crate-root items that a file uses outside its tests, with their lines. The file is
+/// `depth` modules below the root.
 fn named_from_the_root(source: &Source<'_>, root: &str, depth: usize) -> BTreeSet<(usize, String)> {
     let (imports, tests) = (source.imports(), source.test_regions());
     let roots = [root.to_owned(), "super::".repeat(depth)];

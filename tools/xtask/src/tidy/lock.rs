@@ -1,10 +1,10 @@
-//! Dependencies of the workspace: each with its reason, all from one place.
+//! Checks that each workspace dependency has a stated reason and that all come from one registry.
 
 use super::words::LOCK_SOURCE;
 use crate::repo::Tree;
 use crate::report::Report;
 
-/// Libraries that are agreed on and need no reason beside them.
+/// Pre-approved libraries that need no stated reason.
 const AGREED: &[&str] = &[
     "tokio",
     "prost",
@@ -38,7 +38,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
 }
 
-/// One entry of the section is one line, its reason behind it.
+/// Checks that each entry of the section, one per line, has its reason in a trailing comment.
 fn check_reasons(path: &str, section: &str, tree: &Tree, report: &mut Report) {
     let manifest = tree.text(path).unwrap_or("");
     let mut inside = false;

@@ -1,4 +1,4 @@
-//! What people run has nothing in it that exists for tests alone.
+//! Checks that shipped code contains nothing that exists only for tests.
 
 use super::product_sources;
 use crate::repo::{self, Tree};
@@ -26,7 +26,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
     }
 }
 
-/// What stands in each `cfg(…)`, `cfg!(…)` and `cfg_attr(…)`.
+/// Returns the content of each `cfg(…)`, `cfg!(…)` and `cfg_attr(…)`.
 fn conditions<'a>(source: &'a Source<'_>) -> impl Iterator<Item = (usize, &'a str)> {
     source.words().filter(|(_, word)| matches!(*word, "cfg" | "cfg_attr")).filter_map(|(at, _)| {
         let open = at + source.code[at..].find('(')?;
@@ -34,7 +34,7 @@ fn conditions<'a>(source: &'a Source<'_>) -> impl Iterator<Item = (usize, &'a st
     })
 }
 
-/// Whether an item, with its attributes before it, is a module.
+/// Returns true if an item, including its leading attributes, is a module.
 fn is_module(item: &str) -> bool {
     let head = item.split(['{', ';']).next().unwrap_or(item);
     words(head).any(|(_, word)| word == "mod")

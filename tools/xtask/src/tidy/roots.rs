@@ -1,4 +1,4 @@
-//! What stands at the root of every crate.
+//! Checks the required contents of every crate root.
 
 use super::SANS_IO;
 use crate::repo::{self, Tree};
@@ -48,7 +48,7 @@ fn check_library(path: &str, source: &Source<'_>, code: &str, report: &mut Repor
     }
 }
 
-/// Every crate takes the workspace's lints over; a manifest without it has none.
+/// Checks that a crate inherits the workspace lints; otherwise it would have none.
 fn check_lints(tree: &Tree, name: &str, folder: &str, report: &mut Report) {
     let path = format!("{folder}/Cargo.toml");
     let text = tree.text(&path).unwrap_or("");
@@ -59,8 +59,9 @@ fn check_lints(tree: &Tree, name: &str, folder: &str, report: &mut Report) {
     }
 }
 
-/// Looking for examples takes each run of the tests a third of a second for each library, so those
-/// that have none say so. An example in one of them would never run.
+/// Checks that a crate with `doctest = false` has no examples, since they would never run. Crates
+/// without examples set it because scanning for doctests costs a third of a second per library in
+/// every test run.
 fn check_examples(tree: &Tree, folder: &str, report: &mut Report) {
     let manifest = format!("{folder}/Cargo.toml");
     if !tree.text(&manifest).is_some_and(|text| text.contains("\ndoctest = false")) {

@@ -1,14 +1,14 @@
-//! Sans-IO crates are handed time, randomness and bytes; they reach for nothing.
+//! Checks that sans-IO crates get time, randomness and bytes only as arguments.
 //!
-//! Clippy's `disallowed-methods` and `disallowed-types` hold the same line with
-//! type information, but can be silenced where they fire. This scan cannot.
+//! Clippy's `disallowed-methods` and `disallowed-types` enforce the same rule with type
+//! information, but can be silenced locally. This scan cannot.
 
 use super::{SANS_IO, product_sources};
 use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::Source;
 
-/// Names that do not stand in a sans-IO crate, and what to use in their place.
+/// Names that are forbidden in a sans-IO crate, with the alternative to use.
 const WORDS: &[(&[&str], &str)] = &[
     (&["Instant", "SystemTime"], "take model::time values as arguments"),
     (&["TcpStream", "TcpListener", "UdpSocket"], "return bytes to the driver"),
@@ -21,7 +21,7 @@ const WORDS: &[(&[&str], &str)] = &[
     (&["println", "eprintln"], "return an event"),
 ];
 
-/// Paths that do not stand in a sans-IO crate, by their beginning.
+/// Path prefixes that are forbidden in a sans-IO crate.
 const PATHS: &[(&str, &str)] = &[
     ("std::fs", "leave files to the driver"),
     ("std::net::Tcp", "return bytes to the driver"),
@@ -33,7 +33,7 @@ const PATHS: &[(&str, &str)] = &[
     ("rand::", "take &mut dyn Entropy as an argument"),
 ];
 
-/// What each sans-IO crate's clippy.toml forbids at least.
+/// Entries that each sans-IO crate's clippy.toml must contain.
 const CLIPPY_ENTRIES: &[&str] = &[
     "allow-unwrap-in-tests = true",
     "std::time::Instant::now",

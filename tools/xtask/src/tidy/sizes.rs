@@ -1,13 +1,13 @@
-//! Files that a reader can hold in mind.
+//! Checks file size limits.
 
 use crate::repo::Tree;
 use crate::report::Report;
 
-/// Lines of a Rust file: noted above the first, refused above the second.
+/// Line limits of a Rust file: a note above the first, an error above the second.
 const RUST_LINES: (usize, usize) = (400, 800);
-/// Columns of a line of Rust.
+/// Maximum width of a line of Rust.
 const RUST_COLUMNS: usize = 100;
-/// Bytes of any file.
+/// Maximum size of any file.
 const FILE_BYTES_MAX: u64 = 1024 * 1024;
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {

@@ -1,4 +1,4 @@
-//! Each rule on a tree that keeps it and on trees that break it in one place.
+//! Tests each rule on a compliant tree and on trees with a single violation.
 
 use super::*;
 
@@ -14,7 +14,7 @@ fn clean(rule: Rule, files: &[(&str, &str)]) {
     assert_eq!(faults(rule, files), [] as [String; 0]);
 }
 
-/// Exactly one fault, at this place, naming this.
+/// Asserts exactly one error, at `place` and mentioning `names`.
 fn one(rule: Rule, files: &[(&str, &str)], place: &str, names: &str) {
     let found = faults(rule, files);
     assert_eq!(found.len(), 1, "{found:#?}");
@@ -241,7 +241,7 @@ fn unfinished_and_foreign_words_are_found() {
         assert_eq!(found.len(), 1, "{bad}: {found:#?}");
         assert!(found[0].starts_with("notes.txt:2: "), "{found:#?}");
     }
-    // In pieces like those above: a search for such words finds none in this file.
+    // Split like those above, so that the rule does not match this file.
     for good in [
         concat!("to", "do = \"deny\""),
         concat!("masto", "don MASTO", "DON xX", "XXx"),

@@ -1,14 +1,15 @@
-//! With Safety on nothing leaves a machine but through Tor. One place sees to that; what
-//! opened a connection or asked for a name beside it would not be held to its rules.
+//! Checks that all network access goes through the one module that enforces Safety. With Safety on,
+//! traffic may leave a host only through Tor, and a connection or name lookup elsewhere would
+//! bypass that rule.
 
 use super::product_sources;
 use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::is_word;
 
-/// Crates that people's programs are made of, and where in them sockets are opened.
+/// The crates of user-facing programs, each with the paths that may open sockets.
 const PLACES: &[(&str, &[&str])] = &[
-    // Beacons and mDNS speak with groups on this network, by sockets that `group` opens.
+    // Beacons and mDNS use local multicast groups, on sockets that `group` opens.
     (
         "discovery",
         &[
@@ -19,13 +20,14 @@ const PLACES: &[(&str, &[&str])] = &[
     ),
     ("net", &["crates/net/src/egress"]),
     ("node", &[]),
-    // The doctor looks for itself, while no node runs.
+    // The doctor probes on its own, while no node is running.
     ("client", &["crates/client/src/doctor/reach.rs"]),
     ("cli", &[]),
     ("desktop", &[]),
 ];
 
-/// What opens one, or asks for a name: starts of words, so that `connect_timeout` counts too.
+/// Calls that open a socket or resolve a name. Matched as prefixes, so `connect_timeout` counts
+/// too.
 const WAYS: &[&str] = &[
     "TcpStream::connect",
     "TcpSocket",

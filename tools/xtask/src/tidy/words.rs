@@ -1,10 +1,10 @@
-//! Words that do not belong into a tree that is finished and anyone's.
+//! Checks for words that do not belong in a finished, portable tree.
 
 use crate::repo::Tree;
 use crate::report::Report;
 use crate::rust::is_word;
 
-/// Marks of unfinished work. Cut in two here, so that this file passes.
+/// Markers of unfinished work, split in two so that this file passes.
 const UNFINISHED: &[&str] = &[
     concat!("TO", "DO"),
     concat!("FIX", "ME"),
@@ -14,11 +14,11 @@ const UNFINISHED: &[&str] = &[
     concat!("db", "g!("),
 ];
 
-/// Beginnings of paths that exist on one machine only.
+/// Prefixes of host-specific paths.
 const MACHINE_PATHS: &[&str] =
     &[concat!("/ho", "me/"), concat!("/ro", "ot/"), concat!("/wo", "rk/")];
 
-/// Hosts of package registries: the tree names packages, cargo knows where they are.
+/// Package registry hosts. The tree names packages and leaves their location to cargo.
 const HOSTS: &[&str] = &[
     concat!("crates", ".io"),
     concat!("docs", ".rs"),
@@ -27,7 +27,7 @@ const HOSTS: &[&str] = &[
     concat!("deb.deb", "ian.org"),
 ];
 
-/// Where the inputs of the fuzz targets lie.
+/// Directories of fuzzer inputs.
 const INPUTS: &[&str] = &["fuzz/corpus/", "fuzz/crashes/"];
 
 /// The line that cargo writes into Cargo.lock for each package.
@@ -35,7 +35,7 @@ pub(super) const LOCK_SOURCE: &str =
     concat!("source = \"registry+https://github.com/rust-lang/crates", ".io-index\"");
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
-    // What a fuzzer made is nobody's words.
+    // Fuzzer-generated inputs are exempt.
     let made = |path: &str| INPUTS.iter().any(|folder| path.starts_with(folder));
     for (path, text) in tree.texts().filter(|(path, _)| !made(path)) {
         let is_lock = path == "Cargo.lock" || path.ends_with("/Cargo.lock");
@@ -71,7 +71,8 @@ fn has_word(line: &str, word: &str) -> bool {
     })
 }
 
-/// Whether an absolute path begins so; `a/home/b` and `~/home/` do not.
+/// Returns true if the line has an absolute path with this prefix; `a/home/b` and `~/home/` do not
+/// count.
 fn has_path(line: &str, start: &str) -> bool {
     line.match_indices(start).any(|(at, _)| {
         !line[..at].ends_with(|c: char| c.is_alphanumeric() || "_-.~*}/)".contains(c))

@@ -1,4 +1,4 @@
-//! The trace as tables that a reader can follow.
+//! Renders the trace as coverage tables.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -55,7 +55,7 @@ const fn column(keyword: Keyword) -> usize {
     }
 }
 
-/// The whole document.
+/// Renders the whole document.
 pub(super) fn render(trace: &Trace) -> String {
     let mut text = format!(
         "# Coverage\n\nCode: files with a `req:` tag. Tests: package and test, or vectors in \

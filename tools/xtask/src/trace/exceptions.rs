@@ -1,4 +1,4 @@
-//! `spec/exceptions.toml`: what is not tested, and why.
+//! `spec/exceptions.toml`: untested requirements and the reasons.
 
 use std::collections::BTreeMap;
 
@@ -10,12 +10,12 @@ use crate::report::Report;
 
 pub(super) const PATH: &str = "spec/exceptions.toml";
 
-/// Why a MUST has no test.
+/// The reason a MUST has no test.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// Nothing that can be seen from outside tells whether it is kept.
+    /// Compliance cannot be observed from outside.
     Unobservable,
-    /// Its area is not built yet.
+    /// Its area is not implemented yet.
     Planned { area: String },
 }
 

@@ -1,5 +1,5 @@
-//! `spec/requirements.lock`: the sentence that a requirement's tests were read
-//! against. A changed sentence fails until someone has read its tests again.
+//! `spec/requirements.lock`: the wording that each requirement's tests were reviewed against. A
+//! reworded requirement fails until its tests are reviewed again.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -15,7 +15,7 @@ const HEAD: &str = "\
 # After changing a requirement, review its tests, then run `cargo xtask trace --bless ID`.
 ";
 
-/// Ids with the hash of the sentence last read.
+/// Requirement ids with the hash of their last approved wording.
 #[derive(Debug, Default)]
 pub(super) struct Lock {
     /// Hash and line.
@@ -46,7 +46,7 @@ impl Lock {
         lock
     }
 
-    /// Takes over the present sentences of `ids`, or of all.
+    /// Re-approves the current wording of `ids`, or of all requirements.
     pub(super) fn bless(&mut self, spec: &Spec, ids: &[Id], all: bool) -> Outcome<()> {
         if all != ids.is_empty() {
             return Err("--bless needs ids or --all".to_owned());
@@ -110,7 +110,7 @@ impl Lock {
     }
 }
 
-/// FNV-1a with 64 bits: stable for ever, and nobody attacks this file.
+/// 64-bit FNV-1a: stable across versions, and this file needs no collision resistance.
 fn hash(sentence: &str) -> u64 {
     sentence.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)

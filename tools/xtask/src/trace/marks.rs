@@ -1,4 +1,4 @@
-//! `// req: …` marks in Rust code.
+//! `// req: …` tags in Rust code.
 
 use std::fmt;
 
@@ -6,17 +6,17 @@ use super::spec::Id;
 use crate::repo::{self, Tree};
 use crate::rust::{Source, is_test_path};
 
-/// Folders in which marks count.
+/// Directories that are scanned for tags.
 const FOLDERS: &[&str] = &["crates/", "tools/", "conformance/", "fuzz/"];
 
-/// A build target that holds tests.
+/// A build target that contains tests.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Target {
     /// Unit tests of the library.
     Library,
-    /// Unit tests of a program.
+    /// Unit tests of a binary.
     Programs,
-    /// A file or folder in `tests/`.
+    /// A file or directory in `tests/`.
     Test(String),
 }
 
@@ -43,17 +43,17 @@ impl fmt::Display for Test {
     }
 }
 
-/// One id in one mark.
+/// One id in one tag.
 #[derive(Debug)]
 pub(super) struct Mark {
     pub(super) id: Id,
     pub(super) path: String,
     pub(super) line: usize,
-    /// The test that it stands on or in; `None` is product code.
+    /// The test that it is on or in; `None` for production code.
     pub(super) test: Option<Test>,
 }
 
-/// Marks, and what is wrong with others: path, line, text.
+/// Valid tags, and errors in others as (path, line, text).
 #[derive(Debug, Default)]
 pub(super) struct Marks {
     pub(super) found: Vec<Mark>,
@@ -104,7 +104,7 @@ fn read_file(tree: &Tree, path: &str, text: &str, marks: &mut Marks) {
     }
 }
 
-/// The test whose inline modules and name are `inner` in the file at `path`.
+/// Returns the test in the file at `path` whose inline modules and name are `inner`.
 pub(super) fn locate(tree: &Tree, path: &str, inner: Vec<String>) -> Test {
     let below = repo::crate_relative(path).unwrap_or(path);
     let (package, file) = below.split_once('/').unwrap_or((below, ""));

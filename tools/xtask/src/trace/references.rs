@@ -1,5 +1,5 @@
-//! Ids that documents name: each exists, and the threat model rests on nothing
-//! that is not held.
+//! Checks the ids that documents mention: each exists, and the threat model relies only on enforced
+//! requirements.
 
 use super::Trace;
 use super::spec::Id;
@@ -7,11 +7,11 @@ use crate::repo::Tree;
 use crate::report::Report;
 
 const THREATS: &str = "spec/threats.md";
-/// How a table of the threat model begins whose rows owe an id.
+/// Header prefix of the threat model's tables whose rows must cite an id.
 const CANNOT: &str = "| cannot |";
 
-/// Every id that a document names is in the spec. In the threat model each is a
-/// MUST with a test or a plan, and each "cannot" names one.
+/// Checks that every id in a document is in the spec. In the threat model, each must be a MUST that
+/// is tested or planned, and each "cannot" must cite one.
 pub(super) fn check(trace: &Trace, tree: &Tree, report: &mut Report) {
     for (path, text) in tree.matching("", ".md") {
         let spec = path.starts_with("spec/");
@@ -41,7 +41,7 @@ impl Trace {
         let requirement = self.spec.requirements.get(id);
         let known_area = self.spec.requirements.keys().any(|other| other.same_area(id));
         match requirement {
-            // Other documents may speak of examples.
+            // Other documents may use example ids.
             None if !spec && !known_area => None,
             None if self.spec.withdrawn.contains_key(id) => None,
             None => Some(format!("{id} is not in the spec; fix the id")),
@@ -57,10 +57,10 @@ impl Trace {
     }
 }
 
-/// The ids in a line, a mark that begins a requirement included.
+/// Returns the ids in a line, including the one that introduces a requirement.
 fn ids(line: &str) -> Vec<Id> {
     line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-')
-        // SHA-512 and the like are no areas of ours.
+        // SHA-512 and the like are not requirement ids.
         .filter(|word| !word.starts_with("SHA-"))
         .filter_map(|word| word.parse().ok())
         .collect()

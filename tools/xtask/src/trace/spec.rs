@@ -15,7 +15,7 @@ pub(crate) struct Id {
 }
 
 impl Id {
-    /// Whether both stand in one layer's numbering.
+    /// Returns true if both ids belong to the same area.
     pub(super) fn same_area(&self, other: &Self) -> bool {
         self.area == other.area
     }
@@ -36,7 +36,7 @@ impl FromStr for Id {
         let number: u16 = digits.parse().map_err(|_| bad())?;
         let id = Self { area: area.to_owned(), number };
         let capitals = area.len() == 3 && area.bytes().all(|b| b.is_ascii_uppercase());
-        // Printing it again refuses `GSP-1`, `GSP-001` and `GSP-+1`.
+        // The round trip rejects `GSP-1`, `GSP-001` and `GSP-+1`.
         if capitals && number > 0 && id.to_string() == text { Ok(id) } else { Err(bad()) }
     }
 }
@@ -52,7 +52,7 @@ pub(crate) enum Keyword {
 }
 
 impl Keyword {
-    /// Whether a test or an exception is owed.
+    /// Returns true if a test or an exception is required.
     pub(crate) const fn is_must(self) -> bool {
         matches!(self, Self::Must | Self::MustNot)
     }
@@ -70,14 +70,14 @@ impl fmt::Display for Keyword {
     }
 }
 
-/// One normative sentence.
+/// One normative requirement.
 #[derive(Debug)]
 pub(crate) struct Requirement {
     pub(crate) keyword: Keyword,
     /// The document.
     pub(crate) path: String,
     pub(crate) line: usize,
-    /// The sentence with single blanks and without its id.
+    /// Its text, with whitespace normalised and without its id.
     pub(crate) sentence: String,
 }
 
@@ -85,7 +85,7 @@ pub(crate) struct Requirement {
 #[derive(Debug, Default)]
 pub(crate) struct Spec {
     pub(crate) requirements: BTreeMap<Id, Requirement>,
-    /// Ids that stay listed so that nobody uses them again.
+    /// Ids that stay listed so that they are never reused.
     pub(crate) withdrawn: BTreeMap<Id, (String, usize)>,
 }
 
@@ -150,7 +150,7 @@ impl Spec {
                 ),
             };
             report.fault(path, line, text);
-            // It stays known, so that its marks are not called unknown besides.
+            // Keep it, so that its tags are not also reported as unknown.
             Keyword::Must
         };
         if self.requirements.contains_key(&id) || self.withdrawn.contains_key(&id) {
@@ -176,7 +176,7 @@ struct Block {
     text: String,
 }
 
-/// The blocks of a document without its drawings.
+/// Returns the blocks of a document, excluding code blocks.
 fn blocks(document: &str) -> Vec<Block> {
     let mut blocks: Vec<Block> = Vec::new();
     let mut drawing = false;
@@ -205,7 +205,7 @@ fn blocks(document: &str) -> Vec<Block> {
     blocks
 }
 
-/// The line without its list marker, and whether a block begins with it.
+/// Returns the line without its list marker, and whether it starts a block.
 fn strip_marker(line: &str) -> (&str, bool) {
     let bullet = ["- ", "* ", "+ "].into_iter().find_map(|marker| line.strip_prefix(marker));
     let numbered = || {
@@ -221,12 +221,12 @@ fn strip_marker(line: &str) -> (&str, bool) {
     }
 }
 
-/// Splits `**[ID]** rest` into both.
+/// Splits `**[ID]** rest` into the id and the rest.
 fn split_id<'a>(text: &'a str, open: &str, close: &str) -> Option<(&'a str, &'a str)> {
     text.strip_prefix(open)?.split_once(close)
 }
 
-/// A capitalised word of BCP 14.
+/// An upper-case BCP 14 keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Word {
     Keyword(Keyword),
@@ -243,7 +243,7 @@ impl fmt::Display for Word {
     }
 }
 
-/// The words of BCP 14 in a text, those in code or quotation marks left out.
+/// Returns the BCP 14 keywords in a text, ignoring those in code spans or quotes.
 fn keywords(text: &str) -> Vec<Word> {
     let plain = without_spans(&without_spans(text, '`'), '"');
     let words: Vec<&str> =
@@ -267,11 +267,11 @@ fn keywords(text: &str) -> Vec<Word> {
     found
 }
 
-/// The text without what stands between pairs of `mark`.
+/// Removes everything between pairs of `mark`.
 fn without_spans(text: &str, mark: char) -> String {
     let parts: Vec<&str> = text.split(mark).collect();
     let last = parts.len() - 1;
-    // An opening mark without its partner opens nothing.
+    // An unmatched delimiter does not start a span.
     let kept = parts.iter().enumerate().filter(|(i, _)| i % 2 == 0 || *i == last);
     kept.map(|(_, part)| *part).collect::<Vec<_>>().join(" ")
 }

@@ -1,4 +1,4 @@
-//! A small tree whose trace is whole, and one fault at a time in it.
+//! Tests on a small, fully traced tree, with one error introduced at a time.
 
 use super::*;
 
@@ -50,7 +50,7 @@ const FILES: [(&str, &str); 5] = [
     ("spec/vectors/envelope.json", VECTORS),
 ];
 
-/// The small tree with its lock, then one file changed or added.
+/// Returns the small tree with its lock, with one file then changed or added.
 fn tree_with(path: &str, from: &str, to: &str) -> Tree {
     let lock = lock_of(&Tree::of(&FILES));
     let mut files: Vec<(&str, String)> = FILES.map(|(p, t)| (p, t.to_owned())).to_vec();
@@ -154,7 +154,7 @@ fn wrapping_and_moving_a_sentence_is_no_change() {
 
 #[test]
 fn exceptions_are_held_to_their_reasons() {
-    // ENV-02 loses its vector, so that an exception for it is in order.
+    // Remove ENV-02's vector, so that an exception for it is valid.
     let check = |exceptions: &str| {
         let mut files: Vec<(&str, &str)> = FILES[..4].to_vec();
         files.push((exceptions::PATH, exceptions));
@@ -210,7 +210,7 @@ fn documents_name_only_what_is_held() {
         let found = check(path, &text);
         assert!(found.iter().any(|line| line.contains(fault)), "{fault} in {found:#?}");
     }
-    // Without its vector ENV-02 is held by nothing.
+    // Without its vector, ENV-02 is untested.
     let files = [("spec/envelope.md", SPEC), (threats, &row("ENV-02"))];
     let found = faults(&Tree::of(&files));
     assert!(found.iter().any(|l| l.contains("ENV-02 is neither tested nor planned")), "{found:#?}");

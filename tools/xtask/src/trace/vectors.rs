@@ -12,13 +12,13 @@ use crate::rust::{Source, is_test_path};
 /// One file of vectors.
 #[derive(Debug, Default)]
 pub(super) struct VectorFile {
-    /// Ids of vectors with what they show.
+    /// Vector ids, each with the requirements it covers.
     pub(super) vectors: Vec<(String, Vec<Id>)>,
     /// Tests that name the file.
     pub(super) runners: BTreeSet<Test>,
 }
 
-/// Files by path, and what is wrong with them: path, line, text.
+/// Files by path, and their errors as (path, line, text).
 #[derive(Debug, Default)]
 pub(super) struct Vectors {
     pub(super) files: BTreeMap<String, VectorFile>,
@@ -69,13 +69,13 @@ pub(super) fn collect(tree: &Tree) -> Vectors {
     vectors
 }
 
-/// The tests in whose code the file's name stands as a string.
+/// Returns the tests that contain the file's name as a string literal.
 fn runners(tree: &Tree, path: &str) -> BTreeSet<Test> {
     let name = path.rsplit('/').next().unwrap_or(path);
     let literal = format!("{name}\"");
     let mut found = BTreeSet::new();
     for (path, text) in tree.crate_files(".rs") {
-        // The kit and this program name files in their own examples.
+        // testkit and xtask name files only in their own examples.
         let ours = ["tools/testkit/", "tools/xtask/"].iter().any(|own| path.starts_with(own));
         if ours || !text.contains(&literal) {
             continue;

@@ -1,15 +1,13 @@
-//! A clock that is a year off, either way.
+//! Tests with a clock that is a year ahead or behind.
 //!
-//! The program reads the clock through the C library, and `common::liar` stands
-//! in front of that.
+//! The binary reads the clock through the C library, which `common::liar` intercepts.
 
 use crate::common::Home;
 use crate::common::liar::{liar, run, start};
 
 const YEAR_S: i64 = 365 * 24 * 3600;
 
-/// Alice's clock is wrong from some time on; messages go both ways once, and
-/// both are told.
+/// Alice's clock is wrong from some point on. One message goes each way, and both users are warned.
 fn both_ways(offset_s: i64, wrong_from_the_beginning: bool) {
     let home = Home::new();
     let Some(liar) = liar(home.path()) else { return };
@@ -35,10 +33,10 @@ fn both_ways(offset_s: i64, wrong_from_the_beginning: bool) {
     assert_eq!(of_bob.event("received")["message"]["text"], "hi");
     assert_eq!(of_alice.event("received")["message"]["text"], "ho");
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
-    // Right again, and everything is as it was.
+    // With the clock correct again, nothing has changed.
     assert_eq!(alice.json(&["history"]).len(), 2);
     assert_eq!(bob.json(&["history"]).len(), 2);
-    // An answer stands below what it answers, and says that one of the times is wrong.
+    // A reply is shown below the message that it answers, and notes that one of the times is wrong.
     for (reader, writer) in [(&alice, "Bob"), (&bob, "Alice")] {
         let shown = reader.run(&["history", writer]).ok().stdout;
         let lines: Vec<&str> = shown.lines().collect();
@@ -77,7 +75,7 @@ fn doctor_finds_a_clock_that_is_behind() {
     let looks = run(&profile, &liar, -YEAR_S, &["doctor"]);
     let first =
         "the system clock is 365 days behind the newest data in this profile: check the clock";
-    // A clock before this program's first day is wrong beyond doubt.
+    // A clock earlier than this program's first day is certainly wrong.
     let doubtless = looks.stdout.contains("the system clock is far in the past (");
     assert_eq!(looks.code, Some(1));
     assert!(doubtless || looks.stdout.lines().next() == Some(first), "{}", looks.stdout);

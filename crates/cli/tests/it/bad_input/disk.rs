@@ -1,4 +1,4 @@
-//! Disks that are full or cannot be written.
+//! Tests with full or read-only disks.
 
 use std::fs;
 
@@ -35,7 +35,7 @@ fn a_full_disk() {
     profile.add(&bob, "Bob");
     profile.run(&["send", "Bob", "before", "--wait", "0"]).ok();
     let ballast = disk.fill();
-    // To read takes no room.
+    // Reading needs no space.
     assert_eq!(profile.json(&["history"])[0]["text"], "before");
     let line = "nothing was saved: the disk is full: free some space and try again";
     let arguments = &["send", "Bob", "x", "--wait", "0"];
@@ -67,7 +67,7 @@ fn a_disk_that_fills_while_a_node_runs() {
     profile.add(&bob, "Bob");
     let mut node = profile.start();
     let ballast = disk.fill();
-    // The log has some room of its own; then nothing is promised any more.
+    // The log has some preallocated space; after that, nothing more is accepted.
     let text = "x".repeat(60_000);
     let refused = (0..100).find_map(|_| {
         let outcome = profile.run(&["send", "Bob", &text, "--wait", "0"]);

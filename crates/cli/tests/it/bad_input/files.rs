@@ -1,4 +1,4 @@
-//! Files of the profile that are damaged, foreign, missing or from the future.
+//! Tests with profile files that are damaged, foreign, missing or from a newer version.
 
 use std::fs;
 use std::path::Path;
@@ -6,17 +6,17 @@ use std::path::Path;
 use super::Row;
 use crate::common::{Home, Profile};
 
-/// What is done to one file.
+/// A modification of one file.
 enum Damage<'a> {
     Write(&'a [u8]),
     Remove,
-    /// Everything behind this offset is cut off.
+    /// Truncates the file at this offset.
     Cut(usize),
-    /// These bytes are put at this offset.
+    /// Writes these bytes at this offset.
     Put(usize, &'a [u8]),
-    /// One bit is another one.
+    /// Flips one bit.
     Flip(usize),
-    /// Another profile's file.
+    /// Substitutes another profile's file.
     Foreign,
 }
 
@@ -33,7 +33,7 @@ fn damage(path: &Path, foreign: &Path, damage: &Damage<'_>) {
     fs::write(path, bytes).unwrap();
 }
 
-/// Does each damage to a sound profile, looks, and mends it again.
+/// Applies each kind of damage to a healthy profile, checks the error and restores the file.
 fn table(file: &str, rows: &[(&str, Damage<'_>, i32, &str)]) {
     let home = Home::new();
     let (profile, other) = (home.profile("p"), home.profile("other"));
@@ -310,7 +310,7 @@ fn a_second_process_on_one_profile() {
         node.pid()
     );
     outcome.fails(3, &line);
-    // Commands that can share it do, and the first one noticed nothing.
+    // Commands that can share the node do so, and the first process is unaffected.
     profile.run(&["status"]).ok();
     assert_eq!(node.stop(), Some(0));
 }

@@ -1,6 +1,5 @@
-//! Peers that send rubbish: whatever they send and wherever they stop, the node
-//! goes on serving others. What comes after a proved identity is the business of
-//! the tests of `link` and `mesh`.
+//! Peers that send garbage: whatever they send and wherever they stop, the node keeps serving
+//! others. Input after authentication is covered by the tests of `link` and `mesh`.
 
 use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpStream};
@@ -8,7 +7,7 @@ use std::time::Duration;
 
 use crate::common::{Home, PATIENCE, two};
 
-/// Bytes without a pattern, the same each time.
+/// Returns deterministic pseudo-random bytes.
 fn noise(len: usize) -> Vec<u8> {
     let mut state: u64 = 0x9e37_79b9_7f4a_7c15;
     let next = || {
@@ -25,8 +24,8 @@ fn sized(message: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// The first message of a handshake: any 32 bytes are a share, and what the
-/// payload says is in clear.
+/// Builds the first handshake message. Any 32 bytes are a valid key share, and the payload is
+/// plaintext.
 fn first(share: &[u8], payload: &[u8]) -> Vec<u8> {
     sized(&[share, payload].concat())
 }
@@ -62,7 +61,7 @@ fn at_every_stage_a_node_goes_on() {
             let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, node.port)).unwrap();
             stream.set_read_timeout(Some(Duration::from_millis(50))).unwrap();
             for part in parts {
-                // The node may have hung up already, and may have.
+                // The node may already have closed the connection, which is allowed.
                 let _hung_up = stream.write_all(part);
                 let _answer = stream.read(&mut [0; 1024]);
             }
@@ -70,7 +69,7 @@ fn at_every_stage_a_node_goes_on() {
         assert!(!node.has_ended(), "{what}");
         bob.run(&["status"]).ok();
     }
-    // They got nothing into the profile, and keep nobody out.
+    // They wrote nothing to the profile and block no other peer.
     for (path, bytes) in &before {
         let name = path.file_name().unwrap().to_str().unwrap();
         let is_log = name.ends_with("-wal");
@@ -93,7 +92,7 @@ fn who_says_nothing_is_sent_away() {
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, node.port)).unwrap();
     stream.set_read_timeout(Some(PATIENCE)).unwrap();
     let began = std::time::Instant::now();
-    // Not `read`, which the end of another test's process can interrupt.
+    // Not `read`, which the exit of another test's process can interrupt.
     let mut said = Vec::new();
     let ended = stream.read_to_end(&mut said).map_err(|error| error.kind());
     assert!(matches!(ended, Ok(_) | Err(std::io::ErrorKind::ConnectionReset)), "{ended:?}");

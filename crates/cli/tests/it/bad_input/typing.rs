@@ -1,4 +1,4 @@
-//! What a person types or pastes, and ports that are somebody else's.
+//! Tests with mistyped or pasted input, and with ports that are in use.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -15,7 +15,7 @@ fn check_all(profile: &Profile<'_>, rows: &[(&str, &[&str], i32, &str)]) {
     }
 }
 
-/// A profile that has been opened before, with one contact.
+/// Returns a profile that has been opened before and has one contact.
 fn settled(home: &Home) -> Profile<'_> {
     let (profile, bob) = (home.profile("p"), home.profile("bob"));
     profile.add(&bob, "Bob");
@@ -27,7 +27,7 @@ fn addresses_with_typing_errors() {
     let home = Home::new();
     let profile = settled(&home);
     let address = home.profile("carol").address();
-    // Another letter in the middle, and the same two exchanged.
+    // One wrong letter in the middle, and two transposed letters.
     let middle = address.len() / 2;
     let other = if &address[middle..=middle] == "a" { "b" } else { "a" };
     let mistyped = format!("{}{other}{}", &address[..middle], &address[middle + 1..]);
@@ -134,7 +134,7 @@ fn arguments_that_are_no_text() {
         command.args(before.iter().map(|bytes| OsStr::from_bytes(bytes))).args(arguments);
         Outcome::of(command)
     };
-    // A path is whatever the system takes for one.
+    // A path may be anything that the OS accepts.
     let path: &[&[u8]] = &[b"--profile", b"./M\xfcller"];
     for arguments in [&["init"][..], &["status"], &["status", "--json"], &["address"]] {
         with(path, arguments).ok();
@@ -154,7 +154,7 @@ fn arguments_that_are_no_text() {
     );
 }
 
-/// An address of layout 2 that is otherwise right, from the test vectors.
+/// Returns an otherwise valid invite of layout 2, from the test vectors.
 fn newer_address() -> String {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../spec/vectors/invite.json");
     let vectors: serde_json::Value = serde_json::from_slice(&fs::read(file).unwrap()).unwrap();
@@ -307,7 +307,7 @@ fn a_port_of_somebody_else() {
     }
 }
 
-/// On a host of its own: here the nodes of other tests take that port and let it go.
+/// Runs on its own host, because other tests' nodes take and release that port here.
 #[test]
 fn without_a_set_port_it_does_not_matter_who_has_the_usual_one() {
     let Some(lan) = Lan::new("the usual port is taken") else { return };

@@ -1,5 +1,4 @@
-//! Disks that are small or cannot be written: mounts, since root passes over
-//! permission bits.
+//! Small or read-only disks. These are mounts, because root ignores permission bits.
 
 use std::fs;
 use std::io::Write as _;
@@ -10,7 +9,7 @@ use std::time::Instant;
 use super::skip::skipped;
 use super::{ALONE, Home, Profile};
 
-/// A small file system that goes away with this value.
+/// A small file system, unmounted on drop.
 pub(crate) struct Disk(tempfile::TempDir);
 
 impl Disk {
@@ -30,8 +29,8 @@ impl Disk {
         profile
     }
 
-    /// It is refused while a file is open for writing, be it by a program that another test is
-    /// starting.
+    /// Remounts with retries, because this fails while any file is open for writing, even in a
+    /// process that another test is spawning.
     pub(crate) fn remount(&self, options: &str) {
         let until = Instant::now() + super::PATIENCE;
         while !mount(&["-o", &format!("remount,{options}")], self.0.path()) {
@@ -39,7 +38,7 @@ impl Disk {
         }
     }
 
-    /// Takes all space that is left.
+    /// Fills all remaining space.
     pub(crate) fn fill(&self) -> PathBuf {
         let path = self.0.path().join("ballast");
         let mut file = fs::File::create(&path).unwrap();
@@ -52,7 +51,7 @@ impl Disk {
 
 impl Drop for Disk {
     fn drop(&mut self) {
-        // Lazily: a process of a failed test may still be there.
+        // Unmount lazily: a process of a failed test may still be running.
         let _gone = Command::new("umount").arg("-l").arg(self.0.path()).status();
     }
 }
@@ -64,7 +63,7 @@ fn mount(arguments: &[&str], dir: &Path) -> bool {
 }
 
 impl Disk {
-    /// Another folder on the same disk; where it is full, without settings.
+    /// Returns another profile directory on the same disk, without settings if the disk is full.
     pub(crate) fn profile_beside<'h>(&self, home: &'h Home) -> Profile<'h> {
         let profile = Profile::of(home, self.0.path().join("beside"));
         fs::create_dir(&profile.dir).unwrap();

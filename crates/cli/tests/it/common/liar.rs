@@ -1,5 +1,5 @@
-//! A library in front of the C library that lies about the time: the program is
-//! tested as it is, without a hook in it.
+//! A preloaded library that fakes the C library's clock, so that the binary is tested without a
+//! hook.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,7 +45,7 @@ time_t time(time_t *now) {
 }
 "#;
 
-/// The library, or `None` where the C library cannot be stood in front of.
+/// Builds the library. Returns `None` if the C library cannot be intercepted here.
 pub(crate) fn liar(dir: &Path) -> Option<PathBuf> {
     let (source, library) = (dir.join("liar.c"), dir.join("liar.so"));
     fs::write(&source, LIAR).unwrap();

@@ -1,4 +1,4 @@
-//! What cannot be shown on this machine.
+//! Reporting of test cases that cannot run on this host.
 
 use std::env;
 use std::io::{self, Write as _};
@@ -6,11 +6,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 static SKIPPED: AtomicUsize = AtomicUsize::new(0);
 
-/// Says that a row was not shown, and how many that makes. Where everything has to
-/// be shown (`CI=true`) that is a fault.
+/// Reports a skipped case and the running count. With `CI=true` every case must run, so this fails
+/// instead.
 pub(crate) fn skipped(what: &str, why: &str) {
     assert_ne!(env::var("CI").as_deref(), Ok("true"), "{what}: {why}");
     let count = SKIPPED.fetch_add(1, Ordering::Relaxed) + 1;
-    // The harness would keep what the print macros write.
+    // The test harness would capture the output of the print macros.
     writeln!(io::stderr(), "SKIPPED ({count}): {what}: {why}").expect("stderr is open");
 }

@@ -1,4 +1,4 @@
-//! Doctor as somebody calls it who has no profile, a locked one, or one that is not theirs.
+//! Tests of doctor with a missing profile, a locked one, or another user's.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -11,7 +11,7 @@ use crate::common::{Home, Outcome, Profile};
 
 const NOBODY: &str = "65534";
 
-/// The first line, and that nothing stands on standard error.
+/// Returns the first line, asserting that stderr is empty.
 #[track_caller]
 fn first_line(looks: &Outcome, code: i32) -> &str {
     assert_eq!((looks.code, &*looks.stderr), (Some(code), ""), "{}", looks.stdout);
@@ -72,7 +72,7 @@ fn a_profile_of_somebody_else() {
         skipped("a profile of somebody else", "no other user can be taken on here");
         return;
     }
-    // Who is nobody has to reach the program.
+    // The unprivileged user must be able to reach the binary.
     let program = home.path().join("tortalk");
     executable::copy(env!("CARGO_BIN_EXE_tortalk").as_ref(), &program);
     let doctor = || {
@@ -90,14 +90,14 @@ fn a_profile_of_somebody_else() {
          another --profile",
         rustix::process::geteuid().as_raw()
     );
-    // Whatever its rights are.
+    // Regardless of the directory's permissions.
     for mode in [0o700, 0o755] {
         rights(&profile.dir, mode);
         let looks = doctor();
         assert_eq!(first_line(&looks, 1), line);
         assert_eq!(looks.stdout.matches("ERROR").count(), 1, "{}", looks.stdout);
     }
-    // Their own, and it keeps them out.
+    // The user owns the directory, but its permissions deny access.
     std::os::unix::fs::chown(&profile.dir, Some(65534), Some(65534)).unwrap();
     rights(&profile.dir, 0o000);
     let line = format!("{shown}: permission denied: chmod 700 '{shown}'");

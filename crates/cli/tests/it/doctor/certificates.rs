@@ -1,4 +1,4 @@
-//! Faults of a relay's certificate, and of the clock by which it is judged.
+//! Failures of a relay's certificate, and of the clock that validates it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ use crate::common::{Home, Outcome, Running};
 const DAY: Duration = Duration::from_secs(24 * 3600);
 const DAY_S: i64 = 24 * 3600;
 
-/// Makes certificates; whoever trusts the file `name.pem` trusts them.
+/// A certificate authority. Trusting the file `name.pem` trusts its certificates.
 struct Signer {
     issuer: CertifiedIssuer<'static, KeyPair>,
     trusted: PathBuf,
@@ -33,8 +33,8 @@ impl Signer {
         Self { issuer, trusted }
     }
 
-    /// A certificate for a host that ends so many days from now, and the folder that it is in
-    /// with its key.
+    /// Issues a certificate for a host that expires in `days`. Returns the directory that holds it
+    /// and its key.
     fn certify(&self, host: &str, days: i32) -> PathBuf {
         let mut params = CertificateParams::new(vec![host.to_owned()]).unwrap();
         let end = match days {
@@ -66,7 +66,7 @@ fn each_fault_of_a_certificate_and_a_wrong_clock() {
         command.env("SSL_CERT_FILE", &known.trusted);
         command
     };
-    // It holds since yesterday.
+    // Valid since yesterday.
     let good = known.certify("127.0.0.1", 29);
     let faults = [
         ("certificate expired", Some(known.certify("127.0.0.1", -1)), "expired"),

@@ -1,4 +1,4 @@
-//! One profile on two machines.
+//! One profile on two hosts.
 
 use std::fs;
 use std::path::Path;
@@ -31,7 +31,7 @@ fn profile_in_use_in_two_places() {
     let other = Person { host: lan.host(2), profile: Profile::of(&home, dir) };
     let mut node = alice.start();
     alice.is_healthy();
-    // The same one after a crash is no other.
+    // The same copy restarting after a crash does not count as another.
     node.signal(rustix::process::Signal::KILL);
     assert_eq!(node.wait(), None);
     let node = alice.start();

@@ -1,4 +1,4 @@
-//! Firewalls: here, there, and where one cannot tell.
+//! Firewalls: local, remote, and cases where the side cannot be determined.
 
 use super::lan::Lan;
 use super::people::{alice_and_bob, met_in_health};

@@ -1,4 +1,4 @@
-//! Faults of the machine itself: port, clock, disk, process.
+//! Failures of the local host: port, clock, disk and process.
 
 use std::fs;
 
@@ -108,7 +108,7 @@ fn second_process() {
     alice.comes_to_say(&line);
     node.signal(Signal::CONT);
     alice.is_healthy();
-    // Nor does one that cannot be found.
+    // The same for a process whose socket cannot be found.
     fs::remove_file(alice.profile.dir.join("control.sock")).unwrap();
     alice.comes_to_say(&line);
     assert_eq!(node.stop(), Some(0));

@@ -1,8 +1,7 @@
-//! Machines on one network: network namespaces, joined by cables (veth pairs) to
-//! a switch (a bridge in a namespace of its own).
+//! A virtual LAN: network namespaces joined by veth pairs to a bridge in its own namespace.
 //!
-//! Nothing has a name outside, and nothing in it reaches or is reached from
-//! outside. When the processes in it have ended, nothing is left.
+//! Nothing in it is named outside, and no traffic enters or leaves it. It disappears when its
+//! processes exit.
 
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
@@ -10,26 +9,26 @@ use std::process::{Child, Command, Stdio};
 use crate::common::skip::skipped;
 use crate::common::{Outcome, Profile, Running};
 
-/// The multicast of beacons and of mDNS.
+/// The multicast groups of beacons and mDNS.
 const MULTICAST: &str = "{ 239.1.2.3, 224.0.0.251 }";
 const MULTICAST_V6: &str = "{ ff12::7474:5441, ff02::fb }";
 
-/// A process that keeps a namespace.
+/// A process that keeps a namespace alive.
 struct Keeper(Child);
 
-/// A switch.
+/// The LAN's switch.
 pub(crate) struct Lan(Keeper);
 
-/// A machine.
+/// A host on the LAN.
 pub(crate) struct Host {
     keeper: Keeper,
     number: u8,
 }
 
 impl Keeper {
-    /// `None` where there can be none.
+    /// Returns `None` if no namespace can be created.
     fn start(mut unshare: Command) -> Option<Self> {
-        // `cat` ends with its input, so also when this program is killed.
+        // `cat` exits when its stdin closes, so also when this process is killed.
         let script = "ip link set lo up && echo up && exec cat";
         unshare.args(["sh", "-c", script]).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = unshare.spawn().ok()?;
@@ -39,7 +38,7 @@ impl Keeper {
         (read.is_ok() && line == "up\n").then_some(keeper)
     }
 
-    /// The same command in the namespace. The process keeps its number.
+    /// Wraps a command to run in the namespace. The process keeps its id.
     fn command(&self, command: &Command) -> Command {
         let mut inside = Command::new("nsenter");
         inside.args(["--target", &self.0.id().to_string(), "--net"]);
@@ -72,7 +71,7 @@ impl Keeper {
 
 impl Drop for Keeper {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // It may already have exited.
         let _ended = self.0.kill();
         let _ended = self.0.wait();
     }
@@ -83,7 +82,7 @@ fn is_root() -> bool {
 }
 
 impl Lan {
-    /// `None`, and said so, where this machine has no namespaces or programs.
+    /// Returns `None` and reports a skip if this host lacks namespaces or the required tools.
     pub(crate) fn new(what: &str) -> Option<Self> {
         for (program, option) in [("ip", "-V"), ("nft", "-v"), ("nsenter", "-V"), ("unshare", "-V")]
         {
@@ -93,7 +92,7 @@ impl Lan {
             }
         }
         let mut unshare = Command::new("unshare");
-        // As a user with a user namespace around it.
+        // An unprivileged user also needs a user namespace.
         unshare.arg(if is_root() { "-n" } else { "-rn" });
         let Some(keeper) = Keeper::start(unshare) else {
             skipped(what, "no network namespace can be made here");
@@ -103,7 +102,7 @@ impl Lan {
         Some(Self(keeper))
     }
 
-    /// A machine on it, with the address 10.77.0.`number` and its IPv6 twin.
+    /// Adds a host with the address 10.77.0.`number` and a matching IPv6 address.
     pub(crate) fn host(&self, number: u8) -> Host {
         let mut unshare = Command::new("unshare");
         unshare.arg("-n");
@@ -113,25 +112,24 @@ impl Lan {
             "ip link add p{number} type veth peer name lan0 netns {target}; \
              ip link set p{number} master sw up"
         ));
-        // Without waiting for a twin, so that the addresses are good at once.
+        // Skip duplicate address detection, so that the addresses are usable immediately.
         host.shell("ip link set lan0 addrgenmode none");
         host.plug_in();
         host
     }
 
-    /// Frames from one machine to another are dropped, those to all are not: a
-    /// Wi-Fi with client isolation.
+    /// Drops unicast frames between hosts but not broadcasts, like Wi-Fi with client isolation.
     pub(crate) fn isolate(&self) {
         self.filter("ether daddr & 01:00:00:00:00:00 == 00:00:00:00:00:00 drop");
     }
 
-    /// Multicast of beacons and mDNS does not go from one machine to another.
+    /// Drops beacon and mDNS multicast between hosts.
     pub(crate) fn drop_multicast(&self) {
         self.filter(&format!("ip daddr {MULTICAST} drop"));
         self.filter(&format!("ip6 daddr {MULTICAST_V6} drop"));
     }
 
-    /// Everything gets through again.
+    /// Removes all filters.
     pub(crate) fn let_through(&self) {
         self.0.shell("nft 'delete table bridge t'");
     }
@@ -146,12 +144,12 @@ impl Lan {
 }
 
 impl Host {
-    /// Takes the cable out.
+    /// Disconnects the host.
     pub(crate) fn unplug(&self) {
         self.shell("ip link set lan0 down; ip addr flush dev lan0");
     }
 
-    /// Puts it in.
+    /// Connects the host.
     pub(crate) fn plug_in(&self) {
         let number = self.number;
         self.shell(&format!(
@@ -165,7 +163,7 @@ impl Host {
         format!("10.77.0.{}", self.number)
     }
 
-    /// Both addresses: by which of them somebody is heard first is not settled.
+    /// Returns both addresses. Either may be the first that a peer sees.
     pub(crate) fn ips(&self) -> [String; 2] {
         [self.ip(), format!("fe80::77:{}", self.number)]
     }
@@ -175,7 +173,7 @@ impl Host {
         self.keeper.shell(script);
     }
 
-    /// A rule of this machine's firewall, at `input` or `output`.
+    /// Adds a rule to this host's firewall, at `input` or `output`.
     #[track_caller]
     pub(crate) fn filter(&self, hook: &str, rule: &str) {
         self.shell(&format!(
@@ -185,7 +183,7 @@ impl Host {
         ));
     }
 
-    /// Takes all rules out.
+    /// Removes all firewall rules.
     #[track_caller]
     pub(crate) fn let_through(&self) {
         self.shell("nft 'delete table inet t'");

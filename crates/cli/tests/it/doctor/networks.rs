@@ -1,4 +1,4 @@
-//! Faults of the network.
+//! Network failures.
 
 use super::lan::Lan;
 use super::people::{Person, alice_and_bob, has_clocks, meet, met_in_health};
@@ -13,7 +13,7 @@ fn multicast_dropped_on_this_machine() {
     met_in_health(&alice, &bob);
     alice.host.filter("input", "iifname lan0 udp dport 54545 drop");
     let line = first_line("multicast dropped, on this machine", &[("interface", "lan0")]);
-    // Without a node as with one.
+    // The same with and without a running node.
     alice.comes_to_say(&line);
     let _node = alice.start();
     alice.comes_to_say(&line);
@@ -31,7 +31,7 @@ fn multicast_dropped_on_the_network() {
     lan.drop_multicast();
     bob.settings("[network]\ntcp_port = 45454\n");
     alice.settings(&format!("[network]\npeers = [\"{}:45454\"]\n", bob.host.ip()));
-    // Alice dials once at the start, and then only after half a minute.
+    // Alice dials once at startup, and then not for half a minute.
     let mut of_bob = bob.start();
     let mut of_alice = alice.start();
     has_clocks(&mut of_alice, 1);
@@ -41,7 +41,7 @@ fn multicast_dropped_on_the_network() {
     };
     alice.comes_to_say_one_of(&bob.host.ips().map(line));
     lan.let_through();
-    // Whoever starts sends beacons at once; the next of a node that runs may be half a minute away.
+    // A starting node sends beacons immediately; a running one may not for half a minute.
     assert_eq!(of_bob.stop(), Some(0));
     let _of_bob = bob.start();
     alice.recovers();
@@ -88,7 +88,7 @@ fn client_isolation() {
     alice.recovers();
 }
 
-/// Who has nobody around is not told of a fault.
+/// Having no neighbours is not reported as a failure.
 #[test]
 fn nobody_is_there() {
     let Some(lan) = Lan::new("nobody there") else { return };
@@ -96,7 +96,7 @@ fn nobody_is_there() {
     let (alice, bob) = alice_and_bob(&home, &lan);
     let _node = alice.start();
     alice.is_healthy();
-    // Nor who has one neighbour that went without a word.
+    // Nor is having one neighbour that left silently.
     let mut of_bob = bob.start();
     has_clocks(&mut of_bob, 1);
     of_bob.signal(rustix::process::Signal::KILL);
@@ -107,7 +107,7 @@ fn nobody_is_there() {
     alice.is_healthy();
 }
 
-/// Both beside each other, with nothing between them, is what the others begin with.
+/// The baseline of the other tests: two hosts with nothing blocking them.
 #[test]
 fn a_healthy_network() {
     let Some(lan) = Lan::new("a healthy network") else { return };

@@ -1,4 +1,4 @@
-//! Alice, whose doctor is asked, and Bob, on one network.
+//! Two users on one network: Alice, who runs doctor, and Bob.
 
 use std::fs;
 use std::time::{Duration, Instant};
@@ -8,19 +8,19 @@ use serde_json::json;
 use super::lan::{Host, Lan};
 use crate::common::{Home, Outcome, PATIENCE, Profile, Running};
 
-/// Failed dials, silent neighbours and their retries come together within this.
+/// Time for failed dials, silent neighbours and their retries to add up to a finding.
 const CONVINCED: Duration = Duration::from_secs(90);
 
 pub(crate) const HEALTHY: &str = "no problems found";
 
-/// Somebody at a machine.
+/// A user on a host.
 pub(crate) struct Person<'h> {
     pub(crate) host: Host,
     pub(crate) profile: Profile<'h>,
 }
 
 impl<'h> Person<'h> {
-    /// With the settings that a new profile has.
+    /// Creates a user with a new profile's default settings.
     pub(crate) fn new(home: &'h Home, lan: &Lan, name: &str, number: u8) -> Self {
         let profile = home.profile(name);
         let person = Self { host: lan.host(number), profile };
@@ -46,19 +46,19 @@ impl<'h> Person<'h> {
         says(&self.doctor(), HEALTHY);
     }
 
-    /// The doctor comes to say this, and ends with the code for it.
+    /// Waits until doctor reports this line with the matching exit code.
     #[track_caller]
     pub(crate) fn comes_to_say(&self, line: &str) {
         self.comes_to_say_one_of(&[line.to_owned()]);
     }
 
-    /// What was wrong is over, and the doctor comes to see that, in the same set-up.
+    /// Waits until doctor reports no problem again, in the same setup.
     #[track_caller]
     pub(crate) fn recovers(&self) {
         self.comes_to_say(HEALTHY);
     }
 
-    /// The doctor comes to say one of these.
+    /// Waits until doctor reports one of these lines.
     #[track_caller]
     pub(crate) fn comes_to_say_one_of(&self, lines: &[String]) {
         let until = Instant::now() + CONVINCED;
@@ -69,13 +69,13 @@ impl<'h> Person<'h> {
                 return says(&looks, line);
             }
             assert!(Instant::now() < until, "{lines:?} is not said: {}", looks.stdout);
-            // Others have work to do.
+            // Leave CPU time for the other processes.
             std::thread::sleep(Duration::from_millis(200));
         }
     }
 }
 
-/// This is the first line, and the exit code and everything else fit.
+/// Asserts the first line, and that the exit code and the other output match it.
 #[track_caller]
 pub(crate) fn says(looks: &Outcome, line: &str) {
     assert_eq!(looks.stdout.lines().next(), Some(line), "{}", looks.stdout);
@@ -84,7 +84,7 @@ pub(crate) fn says(looks: &Outcome, line: &str) {
     assert_eq!(looks.stdout.contains("  ERROR "), line != HEALTHY, "{}", looks.stdout);
 }
 
-/// Alice and Bob are contacts on one network.
+/// Returns Alice and Bob as contacts on one network.
 pub(crate) fn alice_and_bob<'h>(home: &'h Home, lan: &Lan) -> (Person<'h>, Person<'h>) {
     let alice = Person::new(home, lan, "alice", 1);
     let bob = Person::new(home, lan, "bob", 2);
@@ -102,8 +102,8 @@ pub(crate) fn meet(alice: &Person<'_>, bob: &Person<'_>) -> (Running, Running) {
     (of_alice, of_bob)
 }
 
-/// Waits until so many contacts are linked and have said their time. What is asked
-/// for is known also when it came before anybody listened for events.
+/// Waits until `count` contacts are linked and have reported their time. It polls, so events before
+/// the subscription are not missed.
 #[track_caller]
 pub(crate) fn has_clocks(node: &mut Running, count: usize) {
     let until = Instant::now() + PATIENCE;
@@ -117,7 +117,7 @@ pub(crate) fn has_clocks(node: &mut Running, count: usize) {
     }
 }
 
-/// They meet and all is well; then both have ended.
+/// Links the two, checks that all is well and stops both.
 #[track_caller]
 pub(crate) fn met_in_health(alice: &Person<'_>, bob: &Person<'_>) {
     let (mut of_alice, mut of_bob) = meet(alice, bob);

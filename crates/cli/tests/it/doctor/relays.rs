@@ -1,4 +1,4 @@
-//! Faults of a relay. It runs on Alice's machine, as a process of this program.
+//! Relay failures. The relay runs on Alice's host, as a child of this test binary.
 
 use std::env;
 use std::fs;
@@ -23,12 +23,12 @@ use crate::common::Home;
 
 pub(crate) const ADDRESS: &str = "127.0.0.1:47470";
 const URL: &str = "http://127.0.0.1:47470";
-/// Set for the process that is the relay: the number of its key.
+/// Environment variable that marks the relay process. Holds the number of its key.
 const RELAY: &str = "TORTALK_TEST_IS_RELAY";
-/// Where its certificate and the key to it are, if it has any.
+/// Environment variable with the directory of its certificate and key, if any.
 const TLS: &str = "TORTALK_TEST_RELAY_TLS";
 
-/// Not a test of itself: what [`Serving`] starts.
+/// Not a real test: the entry point that [`Serving`] starts.
 #[test]
 fn serves() {
     let Some(number) = env::var(RELAY).ok().and_then(|number| number.parse().ok()) else { return };
@@ -52,7 +52,7 @@ fn serves() {
     });
 }
 
-/// A relay; gone when dropped.
+/// A relay process, stopped on drop.
 pub(crate) struct Serving(Child);
 
 impl Serving {
@@ -60,7 +60,7 @@ impl Serving {
         Self::start_with(host, number, None)
     }
 
-    /// With the certificate in a folder.
+    /// Starts the relay, optionally with the certificate in a directory.
     pub(crate) fn start_with(host: &Host, number: u8, tls: Option<&Path>) -> Self {
         let mut command = Command::new(env::current_exe().unwrap());
         command

@@ -1,8 +1,8 @@
-//! The table of docs/doctor.md: what is promised there is what is tested.
+//! Parses the table in docs/doctor.md, so that the documented lines are the tested ones.
 
 use std::fs;
 
-/// Every row has a test that asks for it by this name.
+/// The names of all rows. Each has a test that refers to it.
 const TESTED: &[&str] = &[
     "multicast dropped, on this machine",
     "multicast dropped, on the network",
@@ -41,14 +41,14 @@ fn rows() -> Vec<Row> {
     let rows = text.lines().filter_map(|line| {
         let mut cells = line.strip_prefix("| ")?.strip_suffix(" |")?.split(" | ");
         let (fault, _looks_at, line) = (cells.next()?, cells.next()?, cells.next()?);
-        // A line with code in it stands between two backquotes.
+        // A line that contains code is wrapped in double backticks.
         let line = line.strip_prefix("`` ").and_then(|line| line.strip_suffix(" ``"));
         Some(Row { fault: fault.to_owned(), line: line?.to_owned() })
     });
     rows.collect()
 }
 
-/// The first line that is promised for a fault, with `{name}`s filled in.
+/// Returns the documented first line for a failure, with each `{name}` filled in.
 #[track_caller]
 pub(crate) fn first_line(fault: &str, values: &[(&str, &str)]) -> String {
     assert!(TESTED.contains(&fault), "{fault}");

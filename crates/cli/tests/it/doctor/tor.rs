@@ -1,4 +1,4 @@
-//! Faults of Tor. Its processes are on a machine that nothing leaves.
+//! Tor failures. The Tor processes run on an isolated host.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use super::people::Person;
 use super::table::first_line;
 use crate::common::{Home, Running};
 
-/// A network of Tor's in which nobody answers, and of which nothing gets out.
+/// Configuration of a Tor network in which nothing answers and from which nothing escapes.
 const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
                       OutboundBindAddress 127.0.0.1\n\
                       DirAuthority nobody orport=1 no-v2 \
@@ -15,7 +15,7 @@ const NOBODY: &str = "TestingTorNetwork 1\nUseDefaultFallbackDirs 0\n\
                       F5A1B2C3D4E5F60718293A4B5C6D7E8F90A1B2C3\n";
 
 impl Person<'_> {
-    /// With this program as Tor, or none.
+    /// Starts the node with this binary as Tor, or without one.
     fn start_with_tor(&self, tor: &str) -> Running {
         let mut command = self.profile.command(&["run", "--json"]);
         command.env("TOR_BINARY", tor);

@@ -1,5 +1,5 @@
-//! A node's end of the control socket that says of Safety what a test wants: how a Tor
-//! gets on, stands still or ends cannot be had on demand from a real one.
+//! A mock control socket that reports a scripted Safety status. A real Tor cannot be made to
+//! progress, stall or exit on demand.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -16,41 +16,41 @@ pub(crate) struct Node {
     requests: Receiver<Value>,
 }
 
-/// Safety is off.
+/// Returns the status with Safety off.
 pub(crate) fn off() -> Value {
     json!({"on": false, "switching": false, "tor": {"state": "off"}})
 }
 
-/// It is wanted and not yet on.
+/// Returns the status with Safety requested but not yet on.
 pub(crate) fn turning() -> Value {
     json!({"on": false, "switching": true, "tor": {"state": "off"}})
 }
 
-/// It is on, with Tor so.
+/// Returns the status with Safety on and this Tor status.
 pub(crate) fn on(tor: Value) -> Value {
     json!({"on": true, "switching": false, "tor": tor})
 }
 
 impl Node {
-    /// Answers with the first of `steps` and tells the others as events; null ends the
-    /// connection. Without steps it is older than Safety.
+    /// Responds with the first of `steps` and sends the rest as events; null closes the connection.
+    /// Without steps it acts as a node that predates Safety.
     pub(crate) fn on(profile: &Profile<'_>, steps: &[Value]) -> Self {
         let socket = profile.dir.join("control.sock");
-        // That of the node before.
+        // Remove the previous node's socket.
         let _none = fs::remove_file(&socket);
         let listener = UnixListener::bind(&socket).unwrap();
         let (sender, requests) = channel();
         let steps = steps.to_vec();
         std::thread::spawn(move || {
             for stream in listener.incoming().map_while(Result::ok) {
-                // Whoever has had enough closes the connection.
+                // The client closes the connection when it is done.
                 let _closed = serve(&stream, &steps, &sender);
             }
         });
         Self { socket, requests }
     }
 
-    /// Waits until something is asked for.
+    /// Waits for a request of this kind.
     pub(crate) fn was_asked_to(&self, what: &str) {
         while self.requests.recv_timeout(PATIENCE).expect(what)["do"] != what {}
     }
@@ -62,7 +62,7 @@ impl Node {
 
 impl Drop for Node {
     fn drop(&mut self) {
-        // The next one may have it already.
+        // The next node may already own the path.
         let _none = fs::remove_file(&self.socket);
     }
 }

@@ -1,4 +1,4 @@
-//! The same with a Tor that torTalk starts, in a private Tor network on this machine.
+//! Safety tests with a real Tor started by torTalk, in a private Tor network on this host.
 
 use std::fs;
 

@@ -1,4 +1,4 @@
-//! Switching Safety on in a running node when that takes no network away from it.
+//! Switching Safety on in a running node that loses no network by it.
 
 use std::fs;
 

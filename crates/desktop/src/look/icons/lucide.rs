@@ -1,10 +1,9 @@
-//! The glyphs of the icon font that this program carries.
+//! The glyphs of the bundled icon font.
 
-/// Makes the enum of icons and the list of all of them.
+/// Generates the icon enum and the list of its variants.
 macro_rules! icons {
     ($($name:ident = $code:literal, $lucide:literal;)*) => {
-        /// An icon of Lucide. Those that point to one side point to the other one where people
-        /// read from right to left.
+        /// A Lucide icon. Directional icons are mirrored in right-to-left layouts.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
         #[repr(u32)]
         pub enum Icon {
@@ -12,7 +11,7 @@ macro_rules! icons {
         }
 
         impl Icon {
-            /// All of them, in the order of their names.
+            /// All icons, sorted by name.
             pub const ALL: &[Self] = &[$(Self::$name,)*];
         }
     };

@@ -1,9 +1,9 @@
-//! Colour emoji: clusters that Unicode shows as pictures go to a font family of their own.
+//! Colour emoji: clusters with emoji presentation are routed to a separate font family.
 //!
 //! epaint picks a font by the first character of a cluster, so a keycap (`1` + U+FE0F + U+20E3)
-//! would land in the text font, and a simple face in egui's outline font. A family that starts
-//! with the colour font avoids both. epaint draws COLR, CBDT and sbix itself (its feature
-//! `color_fonts`, which `system_fonts` turns on).
+//! would use the text font, and a simple face egui's outline font. A family that starts with the
+//! colour font avoids both. epaint renders COLR, CBDT and sbix itself (its `color_fonts` feature,
+//! enabled by `system_fonts`).
 use std::sync::Arc;
 
 use eframe::egui::{
@@ -12,7 +12,7 @@ use eframe::egui::{
 };
 use unicode_segmentation::UnicodeSegmentation as _;
 
-/// The colour font, and the family that begins with it.
+/// Name of the colour font, and of the family that starts with it.
 pub const FAMILY: &str = "emoji";
 
 /// Adds the colour font. Call once at the start, before any text is laid out.
@@ -23,14 +23,14 @@ pub fn install(fonts: &mut FontDefinitions, font: &'static [u8]) {
     fonts.families.insert(FontFamily::Name(FAMILY.into()), chain);
 }
 
-/// Whether the text can hold an emoji at all: all of them are outside of Latin and its neighbours,
-/// or carry U+FE0F.
+/// Fast check for possible emoji: all of them are outside Latin and the neighbouring blocks, or
+/// carry U+FE0F.
 fn may_have_emoji(text: &str) -> bool {
     text.chars()
         .any(|c| matches!(c, '\u{203C}'..='\u{3299}' | '\u{FE0F}' | '\u{1F000}'..='\u{1FAFF}'))
 }
 
-/// Cuts the sections of a job so that emoji have the colour font, in lines of unchanged height.
+/// Splits a job's sections so that emoji use the colour font, without changing the line height.
 pub fn split_sections(fonts: &mut FontsView<'_>, job: LayoutJob) -> LayoutJob {
     if !may_have_emoji(&job.text) {
         return job;

@@ -1,14 +1,14 @@
-//! Where characters stand in a [`Galley`], and which one is under the pointer.
+//! Hit testing: maps between characters and positions in a [`Galley`].
 //!
-//! egui's own answers hold for text that runs from left to right; these hold for every direction,
-//! because each glyph of [`super::bidi`] says where the caret stands before it.
+//! egui's own functions are valid only for left-to-right text. These work in both directions,
+//! because each glyph from [`super::bidi`] records the caret position before it.
 use std::ops::Range;
 
 use eframe::egui::{Galley, Rect, Vec2, epaint::text::Row};
 
 use super::bidi;
 
-/// Before which character the caret goes when one clicks at `at`, from the galley's corner.
+/// Returns the caret index for a click at `at`, relative to the galley's corner.
 pub fn caret_at(galley: &Galley, at: Vec2) -> usize {
     let mut start = 0;
     let last = galley.rows.len().saturating_sub(1);
@@ -21,7 +21,7 @@ pub fn caret_at(galley: &Galley, at: Vec2) -> usize {
     0
 }
 
-/// Each row, and whether its paragraph reads from right to left.
+/// Yields each row, with true if its paragraph is right-to-left.
 pub(super) fn rows(
     galley: &Galley,
 ) -> impl Iterator<Item = (&eframe::egui::epaint::text::PlacedRow, bool)> {
@@ -36,7 +36,7 @@ pub(super) fn rows(
     })
 }
 
-/// Before which character of the row the caret goes when one clicks at `x`.
+/// Returns the caret index within the row for a click at `x`.
 pub(super) fn column_at(row: &Row, x: f32, rtl: bool) -> usize {
     let (mut left, mut right) = (f32::INFINITY, f32::NEG_INFINITY);
     let mut nearest = (f32::INFINITY, 0);
@@ -44,13 +44,13 @@ pub(super) fn column_at(row: &Row, x: f32, rtl: bool) -> usize {
     {
         let (lead, trail) = (glyph.pos.x, glyph.max_x());
         (left, right) = (left.min(lead).min(trail), right.max(lead).max(trail));
-        // Marks and the rest of an emoji have no width: go behind them.
+        // Skip marks and the rest of an emoji, which have no width.
         let next = row.glyphs[i + 1..]
             .iter()
             .position(|glyph| glyph.advance_width != 0.0)
             .map_or(row.glyphs.len(), |n| i + 1 + n);
         for (edge, column) in [(lead, i), (trail, next)] {
-            // Inside of the letter that is under the pointer, not at the same edge of another one.
+            // Prefer the letter under the pointer to another one that shares the edge.
             let inside = (lead.min(trail)..=lead.max(trail)).contains(&x);
             let distance = (x - edge).abs() + if inside { 0.0 } else { 1e3 };
             if distance < nearest.0 {
@@ -77,7 +77,7 @@ pub(super) fn column_at(row: &Row, x: f32, rtl: bool) -> usize {
     }
 }
 
-/// The places of some characters, as one rectangle for each stretch that is seen as one.
+/// Returns one rectangle for each visually contiguous run of the given characters.
 pub fn rects(galley: &Galley, chars: Range<usize>) -> Vec<Rect> {
     let mut rects: Vec<Rect> = Vec::new();
     let mut start = 0;

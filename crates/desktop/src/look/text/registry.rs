@@ -71,7 +71,7 @@ pub fn forget_closed_fields(ctx: &Context) {
     }
 }
 
-/// The popup to paint.
+/// Returns the popup to paint.
 pub fn popup(ctx: &Context) -> Option<Popup> {
     with(ctx, |registry| Some(registry.popup.filter(|_| registry.command.is_none())?.1))
 }

@@ -2,7 +2,7 @@
 
 use eframe::egui::{Id, Ui, text::CCursorRange, text_edit::TextEditState};
 
-/// The selection of a field, or its caret as an empty range.
+/// Returns a field's selection, or its caret as an empty range.
 pub fn selection(ui: &Ui, field: Id) -> Option<CCursorRange> {
     TextEditState::load(ui.ctx(), field)?.cursor.char_range()
 }

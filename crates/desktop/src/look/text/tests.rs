@@ -160,7 +160,7 @@ fn galleys_live_as_long_as_eguis_glyph_texture() {
     };
     let first = pass();
     assert!(Arc::ptr_eq(&first, &pass()) && Arc::ptr_eq(&first, &pass()));
-    // egui starts a new texture.
+    // Make egui rebuild its glyph texture.
     ctx.all_styles_mut(|style| style.visuals.text_options.font_hinting ^= true);
     pass();
     assert!(!Arc::ptr_eq(&first, &pass()));
@@ -202,7 +202,7 @@ fn an_empty_line_begins_where_the_one_above_it_did() {
     });
 }
 
-/// Odd text from others must not stop the program, in a field or however narrow.
+/// Unusual text from peers must not crash the app, in a field or at any width.
 #[test]
 fn any_text_can_be_shown() {
     let odd = [
@@ -262,8 +262,9 @@ fn any_text_can_be_shown() {
     });
 }
 
-/// Why `bidi` can't just move the glyphs of epaint's galley. When this fails, look whether egui has
-/// right-to-left text now (its pull request 8577), and drop `bidi` and most of `field`.
+/// Documents why `bidi` cannot simply move the glyphs of epaint's galley. If this fails, check
+/// whether egui now supports right-to-left text (its pull request 8577), and remove `bidi` and most
+/// of `field`.
 #[test]
 fn epaint_still_miscounts() {
     with_ui(|ui| {

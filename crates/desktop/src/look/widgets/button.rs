@@ -1,4 +1,4 @@
-//! What is pressed: buttons and switches.
+//! Buttons and switches.
 
 use eframe::egui::{
     Color32, Pos2, Rect, Response, Role, Sense, Stroke, Ui, WidgetInfo, lerp, pos2, vec2,
@@ -11,18 +11,18 @@ use crate::look::{
     theme::{self, R_CONTROL, Type},
 };
 
-/// How much a button weighs.
+/// The visual emphasis of a button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    /// The one thing that most people want here. At most one in view.
+    /// The primary action. At most one per view.
     Main,
-    /// Everything else.
+    /// Any other action.
     Quiet,
-    /// Cannot be undone.
+    /// An irreversible action.
     Grave,
 }
 
-/// A button of 36 px, as wide as its words or as `width` says. Disable it with `ui.add_enabled_ui`.
+/// Shows a 36 px button, sized to its text or to `width`. Disable it with `ui.add_enabled_ui`.
 pub fn button(
     ui: &mut Ui,
     kind: Kind,
@@ -57,7 +57,7 @@ pub fn button(
     if cut { tip(response, text) } else { response }
 }
 
-/// An icon of 20 px in a square of 36; the words show when the pointer rests on it.
+/// Shows a 20 px icon in a 36 px square, with `name` as its tooltip.
 pub fn icon_button(ui: &Ui, center: Pos2, glyph: Icon, name: &str) -> Response {
     let t = theme::of(ui);
     let rect = Rect::from_center_size(center, vec2(36.0, 36.0));
@@ -69,7 +69,8 @@ pub fn icon_button(ui: &Ui, center: Pos2, glyph: Icon, name: &str) -> Response {
     tip(response, name)
 }
 
-/// On or off; `busy` while it is on its way. The caller changes the value when it is clicked.
+/// Shows an on/off switch. `busy` marks a change in progress. The caller toggles the value on
+/// click.
 pub fn switch(ui: &Ui, center: Pos2, on: bool, busy: bool, name: &str) -> Response {
     let t = theme::of(ui);
     let rect = Rect::from_center_size(center, vec2(40.0, 24.0));

@@ -1,4 +1,4 @@
-//! Fields to type in.
+//! Text fields.
 
 use eframe::egui::{
     CornerRadius, Event, Key, Rect, Response, Sense, Shape, Stroke, StrokeKind, Ui, Vec2,
@@ -13,12 +13,12 @@ use crate::look::{
     theme::{self, R_CONTROL, Type},
 };
 
-/// The default limit. It holds several bridge lines, or an invite with the mail around it.
+/// The default limit. Fits several bridge lines, or an invite inside an email.
 const BYTES_MAX: usize = 16 * 1024;
 
-/// A field to type in, with a line of accent while it has the keyboard.
-/// `Field::new(&mut name, "Your name").show(ui)` in a layout, `place(ui, rect)` at a place; then
-/// [`entered`] says whether Enter was pressed in it.
+/// A text field, outlined in the accent colour while focused. Use
+/// `Field::new(&mut name, "Your name").show(ui)` in a layout, or `place(ui, rect)` at a given
+/// position. [`entered`] then reports whether Enter was pressed in it.
 #[must_use = "a field is seen after `show` or `place`"]
 pub struct Field<'a> {
     text: &'a mut String,
@@ -37,7 +37,8 @@ pub struct Field<'a> {
 }
 
 impl<'a> Field<'a> {
-    /// `name` is what a screen reader says; it is also the hint until [`Self::hint`] says another.
+    /// Creates a field. `name` is the accessible name, and also the placeholder unless
+    /// [`Self::hint`] sets one.
     pub fn new(text: &'a mut String, name: &'a str) -> Self {
         Self {
             text,
@@ -56,68 +57,69 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// Shown while the field is empty.
+    /// Sets the placeholder shown while the field is empty.
     pub fn hint(mut self, hint: &'a str) -> Self {
         self.hint = hint;
         self
     }
 
-    /// What is wrong with the text, below the field and in red.
+    /// Sets a validation error, shown in red below the field.
     pub fn error(mut self, error: Option<&'a str>) -> Self {
         self.error = error;
         self
     }
 
-    /// An icon before the text.
+    /// Adds an icon before the text.
     pub fn icon(mut self, glyph: Icon) -> Self {
         self.glyph = Some(glyph);
         self
     }
 
-    /// All of the place that there is, if nothing is said.
+    /// Sets the width. Defaults to the available width.
     pub fn width(mut self, width: f32) -> Self {
         self.width = Some(width);
         self
     }
 
-    /// Several lines. The field grows up to `most` of them, then it scrolls.
+    /// Makes the field multi-line. It grows up to `most` rows and then scrolls.
     pub fn rows(mut self, rows: usize, most: usize) -> Self {
         (self.rows, self.most) = (rows, most.max(rows));
         self
     }
 
-    /// A secret that is shown as bullets. See [`Self::secret`].
+    /// Marks the text as a secret that is shown as bullets. See [`Self::secret`].
     pub fn password(mut self) -> Self {
         self.hidden = true;
         self.secret()
     }
 
-    /// A secret in plain view: no undo history, and selecting it does not copy it. The caller
-    /// wipes the string when the field closes.
+    /// Marks the text as a visible secret: it has no undo history, and selecting it does not copy
+    /// it. The caller wipes the string when the field closes.
     pub fn secret(mut self) -> Self {
         self.secret = true;
         self
     }
 
-    /// Sets the most bytes that the field accepts. A longer insertion is refused with a message.
+    /// Sets the maximum length in bytes. A longer insertion is refused with a message.
     pub fn limit(mut self, bytes: usize) -> Self {
         self.limit = bytes;
         self
     }
 
-    /// In a field of several lines, Enter sends (see [`entered`]) and Shift+Enter begins a line.
+    /// In a multi-line field, makes Enter submit (see [`entered`]) and Shift+Enter start a new
+    /// line.
     pub fn sends(mut self) -> Self {
         self.sends = true;
         self
     }
 
-    /// Room at the end that the caller fills, as with the button that sends.
+    /// Reserves space at the end for the caller, for example for a send button.
     pub fn room(mut self, room: f32) -> Self {
         self.room = room;
         self
     }
 
-    /// How high the field is with the text that it has now, in a field of `width`.
+    /// Returns the field's height at `width` with its current text.
     pub fn height(&self, ui: &Ui, width: f32) -> f32 {
         let rows = if self.most > 1 {
             let words = (width - self.start() - self.padding().x - self.room).max(0.0);
@@ -133,12 +135,12 @@ impl<'a> Field<'a> {
         if self.glyph.is_some() { 36.0 } else { self.padding().x }
     }
 
-    /// Where one writes messages, there is more air.
+    /// The message composer gets more padding.
     fn padding(&self) -> Vec2 {
         if self.sends { vec2(16.0, 12.0) } else { vec2(12.0, 10.0) }
     }
 
-    /// Paints it in the layout of `ui`.
+    /// Shows the field in the layout of `ui`.
     pub fn show(self, ui: &mut Ui) -> Response {
         let width = self.width.unwrap_or_else(|| ui.available_width());
         let size = vec2(width, self.height(ui, width));
@@ -152,7 +154,7 @@ impl<'a> Field<'a> {
         response
     }
 
-    /// Paints it at a place, without the words of the error.
+    /// Shows the field in `rect`, without the error text.
     pub fn place(self, ui: &mut Ui, rect: Rect) -> Response {
         let t = theme::of(ui);
         let side = Side::of(ui);
@@ -185,7 +187,7 @@ impl<'a> Field<'a> {
         let edge = match (self.error, response.has_focus()) {
             (Some(_), _) => Stroke::new(2.0, t.bad),
             (None, true) => Stroke::new(2.0, t.accent),
-            // Search and messages stand alone; fields of a form have an edge.
+            // Form fields have a border; the search field and the composer do not.
             (None, false) if self.glyph.is_some() || self.sends => Stroke::NONE,
             (None, false) => Stroke::new(1.0, t.line),
         };
@@ -200,9 +202,9 @@ pub fn select_all(ui: &Ui, response: &Response, text: &str) {
     crate::look::text::selection::select(ui, response.id, Some(CCursorRange::select_all_str(text)));
 }
 
-/// Whether Enter was pressed in this field, without Shift or another key that is held.
+/// True if Enter was pressed in this field without modifiers.
 pub fn entered(ui: &Ui, field: &Response) -> bool {
-    // The keys that are held come from the event itself: at the end of the frame they may be up.
+    // Take the modifiers from the event: they may be released by the end of the frame.
     let plain = |event: &Event| {
         matches!(event, Event::Key { key: Key::Enter, pressed: true, modifiers, .. }
             if modifiers.is_none())

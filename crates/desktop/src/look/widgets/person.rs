@@ -1,4 +1,4 @@
-//! Faces of people.
+//! Avatars.
 
 use eframe::egui::{Color32, FontId, Pos2, Shape, Stroke, Ui, vec2};
 use unicode_segmentation::UnicodeSegmentation as _;
@@ -9,17 +9,17 @@ use crate::look::{
     theme::{self, Type},
 };
 
-/// Whose face it is: the colours come from the key, the letter from the name.
+/// The inputs of an avatar: the key determines the colours, and the name the initial.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Face<'a> {
-    /// Bytes that are the same for this person on every device.
+    /// Bytes that identify the user, the same on every device.
     pub key: &'a [u8],
-    /// What the person is called here.
+    /// The local display name.
     pub name: &'a str,
 }
 
-/// The face of a key: two colours and the angle at which they meet come from the key, so that
-/// two people of one name hardly look alike, and one person looks the same on every device.
+/// Paints an avatar. Its two colours and the angle of their boundary derive from the key, so two
+/// users with the same name rarely look alike, and a user looks the same on every device.
 pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &Face<'_>) {
     let (one, two, turn) = colors(who.key);
     let r = size / 2.0;
@@ -43,7 +43,7 @@ pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &Face<'_>) {
     p.galley(center - letter.size() / 2.0, letter, Color32::WHITE);
 }
 
-/// The first thing in a name that a person sees as one letter.
+/// Returns the first user-perceived letter (grapheme) of a name.
 fn initial(name: &str) -> String {
     let first = name.graphemes(true).find(|g| g.chars().any(char::is_alphanumeric));
     let first = first.or_else(|| name.graphemes(true).find(|g| !g.trim().is_empty()));
@@ -53,8 +53,8 @@ fn initial(name: &str) -> String {
 }
 
 fn colors(key: &[u8]) -> (Color32, Color32, f32) {
-    // FNV-1a, stirred once more so that the last bytes count as much as the first: the same
-    // everywhere and for ever, and it need not resist anybody.
+    // FNV-1a with a final mix, so that the last bytes matter as much as the first. It must be
+    // stable across platforms and versions, but need not resist attacks.
     let hash = key.iter().fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01B3)
     });
@@ -64,18 +64,19 @@ fn colors(key: &[u8]) -> (Color32, Color32, f32) {
     let base = hues % n;
     let step = [1, 2, n - 2, n - 1][step as usize % 4];
     let hue = |i: u64| HUES[(i % n) as usize];
-    // Not across the gap in the middle of the list: red beside green looks like a mistake.
+    // Avoid crossing the gap in the hue list: red next to green looks like a mistake.
     let far = (hue(base) - hue(base + step)).abs();
     let other = if far.min(360.0 - far) > 60.0 { n + base - step % n } else { base + step };
     let turn = turn as f32 / 65536.0 * std::f32::consts::TAU;
     (tone(hue(base), 0.54), tone(hue(other), 0.46), turn)
 }
 
-/// Twelve hues that people can tell apart and name, without the muddy ones after orange.
+/// Twelve distinguishable, nameable hues, without the muddy ones after orange.
 const HUES: [f32; 12] =
     [5.0, 28.0, 52.0, 140.0, 165.0, 190.0, 215.0, 240.0, 265.0, 290.0, 315.0, 340.0];
 
-/// A colour of this hue, by way of Oklab. White can be read on each, and neighbours go together.
+/// Converts a hue and lightness to RGB via Oklab. White is legible on each result, and adjacent
+/// hues go together.
 fn tone(hue: f32, l: f32) -> Color32 {
     let c = 0.12_f32;
     let (a, b) = (c * hue.to_radians().cos(), c * hue.to_radians().sin());
@@ -95,7 +96,7 @@ fn tone(hue: f32, l: f32) -> Color32 {
     Color32::from_rgb(r, g, b)
 }
 
-/// "Is here now": a dot on an avatar, cut out of it by the colour `behind`.
+/// Paints the online indicator on an avatar, cut out with the background colour `behind`.
 pub fn here_dot(ui: &Ui, center: Pos2, size: f32, behind: Color32) {
     let at = center + Side::of(ui).v(0.354 * size, 0.354 * size);
     ui.painter().circle_filled(at, 6.5, behind);
@@ -136,7 +137,7 @@ mod tests {
     #[test]
     fn one_key_has_one_face() {
         assert_eq!(colors(b"alice"), colors(b"alice"));
-        // Written down, because other devices have to come to the same.
+        // Pinned, because other devices must compute the same colours.
         let (one, two, _) = colors(b"alice");
         assert_eq!([one, two].map(|c| c.to_array()), [[76, 107, 180, 255], [0, 94, 147, 255]]);
         let hues: std::collections::BTreeSet<_> =

@@ -1,4 +1,4 @@
-//! Rows: of the list, of menus, of settings.
+//! Rows for lists, menus and settings.
 
 use eframe::egui::{
     Color32, CornerRadius, Id, Pos2, Rect, Response, Role, Sense, Shape, Stroke, StrokeKind, Ui,
@@ -14,8 +14,8 @@ use crate::look::{
     theme::{self, R_CONTROL, R_ROW, Type},
 };
 
-/// The surface of a row of the list, which the caller fills: its rectangle, and the colour on
-/// which [`super::here_dot`] stands. `name` is all that a screen reader says.
+/// Paints the background of a list row for the caller to fill. Returns its rectangle, its response
+/// and the background colour for [`super::here_dot`]. `name` is the whole accessible name.
 pub fn list_row(ui: &mut Ui, height: f32, name: &str, chosen: bool) -> (Rect, Response, Color32) {
     let t = theme::of(ui);
     let size = vec2(ui.available_width(), height);
@@ -29,7 +29,8 @@ pub fn list_row(ui: &mut Ui, height: f32, name: &str, chosen: bool) -> (Rect, Re
     (rect, response, fill)
 }
 
-/// A number on the accent; `end` is the middle of its end. Returns the place that it takes.
+/// Paints a count badge in the accent colour and returns its rectangle. `end` is the middle of its
+/// end edge.
 pub fn badge(ui: &Ui, end: Pos2, words: &str) -> Rect {
     let t = theme::of(ui);
     let words = galley(ui, Type::Label, t.on_accent, words, 40.0, 1);
@@ -41,18 +42,18 @@ pub fn badge(ui: &Ui, end: Pos2, words: &str) -> Rect {
     rect
 }
 
-/// What stands at the start of a row of a menu.
+/// The leading element of a menu row.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lead<'a> {
-    /// Something to do.
+    /// An action's icon.
     Icon(Icon),
-    /// Somebody.
+    /// An avatar.
     Face(Face<'a>),
-    /// An icon and words in red: this cannot be undone.
+    /// An irreversible action, with icon and text in red.
     Grave(Icon),
 }
 
-/// A row of a menu: 36 px, an icon or a face, words, and the keys that do the same.
+/// Shows a 36 px menu row: an icon or avatar, a label and its keyboard shortcut.
 pub fn menu_row(ui: &mut Ui, lead: Lead<'_>, words: &str, keys: &str, chosen: bool) -> Response {
     let t = theme::of(ui);
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), 36.0), Sense::click());
@@ -82,7 +83,7 @@ pub fn menu_row(ui: &mut Ui, lead: Lead<'_>, words: &str, keys: &str, chosen: bo
     response
 }
 
-/// Rows of settings that belong together, on one surface.
+/// Shows related settings rows on one surface.
 pub fn group(ui: &mut Ui, title: &str, rows: impl FnOnce(&mut Ui)) {
     let t = theme::of(ui);
     if !title.is_empty() {
@@ -100,17 +101,17 @@ pub fn group(ui: &mut Ui, title: &str, rows: impl FnOnce(&mut Ui)) {
     ui.add_space(24.0);
 }
 
-/// Where the rows of the group that is being painted begin: the first has no line above it.
+/// Returns the key that stores the top of the current group, whose first row has no divider.
 fn first_row() -> Id {
     Id::unique("tortalk first row")
 }
 
-/// A row of a [`group`]: a name, what it means, and `room` for a control at the end.
+/// Shows a row of a [`group`]: a name, a description and `room` for a control at the end.
 pub fn row(ui: &mut Ui, name: &str, means: &str, room: f32) -> Rect {
     row_that(ui, name, means, room, Sense::hover()).0
 }
 
-/// A row that leads on to something: all of it can be clicked.
+/// Shows a navigation row, clickable as a whole.
 pub fn row_button(ui: &mut Ui, name: &str, means: &str) -> Response {
     let t = theme::of(ui);
     let (rect, response) = row_that(ui, name, means, 40.0, Sense::click());
@@ -118,7 +119,7 @@ pub fn row_button(ui: &mut Ui, name: &str, means: &str) -> Response {
     response
 }
 
-/// A row with a switch. True when it was turned.
+/// Shows a row with a switch. Returns true if it was toggled.
 pub fn on_off(ui: &mut Ui, name: &str, means: &str, on: &mut bool) -> bool {
     let rect = row(ui, name, means, 64.0);
     let turned = switch(ui, Side::of(ui).end(rect, 36.0), *on, false, name).clicked();
@@ -160,8 +161,7 @@ fn row_that(ui: &mut Ui, name: &str, means: &str, room: f32, sense: Sense) -> (R
     (rect, response)
 }
 
-/// A few choices side by side, one of which holds; `end` is the middle of their end. Returns the
-/// one that was clicked.
+/// Shows a segmented control and returns the clicked option. `end` is the middle of its end edge.
 pub fn choice(ui: &Ui, end: Pos2, options: &[&str], chosen: usize) -> Option<usize> {
     let t = theme::of(ui);
     let widths: Vec<f32> = options
@@ -195,7 +195,7 @@ pub fn choice(ui: &Ui, end: Pos2, options: &[&str], chosen: usize) -> Option<usi
     clicked
 }
 
-/// How far something has come, from 0 to 1.
+/// Paints a progress bar for a value from 0 to 1.
 pub fn progress(ui: &Ui, rect: Rect, share: f32, name: &str) {
     let t = theme::of(ui);
     let share = share.clamp(0.0, 1.0);

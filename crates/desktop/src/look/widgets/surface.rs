@@ -12,7 +12,7 @@ use crate::look::{
     theme::{self, R_CARD},
 };
 
-/// A small card that opens beside what was clicked.
+/// Returns the frame for a small popup card.
 pub fn card(ui: &Ui) -> Frame {
     let t = theme::of(ui);
     Frame::new()
@@ -23,8 +23,8 @@ pub fn card(ui: &Ui) -> Frame {
         .shadow(Shadow { offset: [0, 8], blur: 28, spread: 0, color: t.shadow })
 }
 
-/// A card in the middle of the window over a veil, `width` wide where there is room. True when
-/// it should close: by Esc, or by a click beside it.
+/// Shows a centred modal dialog, `width` wide if there is room. Returns true if Esc or a click
+/// outside should close it.
 #[must_use]
 pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) -> R) -> bool {
     let t = theme::of(ui);
@@ -53,14 +53,14 @@ pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) 
     modal.should_close()
 }
 
-/// The close button in the top corner of a [`dialog`] that has no Cancel. Returns whether it was
-/// clicked.
+/// Shows the close button in the top corner of a [`dialog`] that has no Cancel. Returns true if it
+/// was clicked.
 pub fn close_button(ui: &Ui, name: &str) -> bool {
     icon_button(ui, Side::of(ui).at_end(ui.max_rect(), 18.0, 18.0), Icon::X, name).clicked()
 }
 
-/// A card of `width` below (or above) `from`, the thing that opened it. True when it should
-/// close: by Esc, or by a press beside it and beside `from`.
+/// Shows a card of `width` below or above `from`, the widget that opened it. Returns true if Esc,
+/// or a press outside both the card and `from`, should close it.
 #[must_use]
 pub fn popup<R>(
     ui: &Ui,
@@ -72,7 +72,7 @@ pub fn popup<R>(
     floating(ui, name, from, width, 16, content)
 }
 
-/// A [`popup`] of [`super::menu_row`]s.
+/// Shows a [`popup`] of [`super::menu_row`]s.
 #[must_use]
 pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) -> R) -> bool {
     floating(ui, name, from, 256.0, 8, content)
@@ -88,7 +88,7 @@ fn floating<R>(
 ) -> bool {
     let window = ui.ctx().content_rect().shrink(8.0);
     let side = Side::of(ui);
-    // Towards the side where there is more room, and above where the lower half begins late.
+    // Open towards the side with more room, and upwards if the anchor is in the bottom 40 %.
     let right = from.center().x > window.center().x;
     let above = from.center().y > window.top() + window.height() * 0.6;
     let (pivot, at) = match (above, right) {
@@ -110,7 +110,7 @@ fn floating<R>(
             })
         });
     let card = shown.response.rect;
-    // A press and its release can come in one frame, so `from` has to be left out here.
+    // A press and its release can arrive in one frame, so `from` must be excluded here.
     let beside = ui.input(|i| {
         i.pointer.any_pressed()
             && i.pointer

@@ -1,4 +1,4 @@
-//! The controls as people use them: by mouse, by keyboard, and by what a screen reader is told.
+//! Widget tests by mouse, keyboard and accessibility tree.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use egui_kittest::{
 use super::*;
 use crate::look::{fonts, icons::Icon, side::Side, theme};
 
-/// A window of 400 × 300 points with only the fonts that the program carries.
+/// Creates a window of 400 × 300 points with only the bundled fonts.
 fn window<'a, S: 'a>(
     side: Side,
     state: S,
@@ -49,13 +49,13 @@ fn right_to_left_text_is_typed_and_clicked_in_a_field_of_one_line() {
     harness.run();
     assert_eq!(harness.state(), "שלום");
 
-    // It stands on the right, where it begins.
+    // The text starts at the right edge.
     click(&mut harness, rect.right() - 1.0, rect.center().y);
     harness.event(Event::Text("1".to_owned()));
     harness.run();
     assert_eq!(harness.state(), "1שלום");
 
-    // Far on the left is its end, and the left arrow leads towards it.
+    // Its end is at the far left, and the left arrow moves towards it.
     harness.key_press(Key::ArrowLeft);
     harness.event(Event::Text("2".to_owned()));
     harness.run();
@@ -201,7 +201,7 @@ fn controls_stand_on_the_other_side_where_people_read_from_right_to_left() {
 
 #[test]
 fn a_quiet_window_draws_nothing() {
-    // Not by way of the harness, which stops the caret and all that moves.
+    // Bypass the harness, which disables the caret and all animations.
     let ctx = Context::default();
     theme::install(&ctx);
     let mut text = "a".to_owned();

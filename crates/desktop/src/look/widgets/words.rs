@@ -1,4 +1,4 @@
-//! Words: painted at a place, or flowing in a layout. All of them go through [`bidi::layout`].
+//! Text labels, painted at a position or flowing in a layout. All go through [`bidi::layout`].
 
 use std::sync::Arc;
 
@@ -12,14 +12,14 @@ use crate::look::{
     theme::{self, Type},
 };
 
-/// Which part of a line stands at the given place; the middle of its height always does.
+/// The horizontal anchor of a line. Vertically, a line is always centred on the given position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Anchor {
-    /// The start: its left in English.
+    /// The start edge: left in English.
     Start,
-    /// The middle of its width.
+    /// The centre.
     Middle,
-    /// The end: its right in English.
+    /// The end edge: right in English.
     End,
 }
 
@@ -33,7 +33,7 @@ impl Anchor {
     }
 }
 
-/// Lays out text in at most `rows` lines of `width`, with "…" where it was cut. Paints nothing.
+/// Lays out text in at most `rows` lines of `width`, truncated with "…". Paints nothing.
 pub fn galley(
     ui: &Ui,
     ty: Type,
@@ -45,15 +45,15 @@ pub fn galley(
     bidi::layout(ui, ty.job(text, color, width, rows), Width::Fit)
 }
 
-/// Paints what [`galley`] laid out; `at` is its left upper corner.
+/// Paints the result of [`galley`] with its top left corner at `at`.
 pub fn paint(ui: &Ui, at: Pos2, galley: Arc<Galley>) -> Rect {
     let rect = Rect::from_min_size(at, galley.size());
     ui.painter().galley(at, galley, theme::of(ui).text);
     rect
 }
 
-/// Paints one line of text, cut with "…" where it is longer than `width`. Screen readers do not
-/// see it: it belongs to a row or button that says the words itself. Else take [`words`].
+/// Paints one line of text, truncated with "…" at `width`. It is hidden from screen readers, for
+/// use in a row or button with its own accessible name. Otherwise use [`words`].
 pub fn line(
     ui: &Ui,
     at: Pos2,
@@ -68,8 +68,8 @@ pub fn line(
     paint(ui, rect.min, galley)
 }
 
-/// One line as [`line()`] paints it, which screen readers read and which is whole under the
-/// pointer.
+/// Like [`line()`], but visible to screen readers, and with the full text as a tooltip if
+/// truncated.
 pub fn words(
     ui: &Ui,
     at: Pos2,
@@ -89,7 +89,7 @@ pub fn words(
     if cut { tip(response, text) } else { response }
 }
 
-/// Text that flows in the layout of `ui`, over as many lines as it needs.
+/// Shows wrapped text in the layout of `ui`.
 pub fn label(ui: &mut Ui, ty: Type, color: Color32, text: &str) -> Response {
     let galley = galley(ui, ty, color, text, ui.available_width(), usize::MAX);
     let centred = ui.layout().horizontal_placement() == Align::Center;
@@ -100,7 +100,7 @@ pub fn label(ui: &mut Ui, ty: Type, color: Color32, text: &str) -> Response {
     response
 }
 
-/// Words that appear when the pointer rests on something.
+/// Adds a tooltip to a widget.
 pub fn tip(response: Response, text: &str) -> Response {
     response.on_hover_ui(|ui| {
         let t = theme::of(ui);
@@ -108,8 +108,7 @@ pub fn tip(response: Response, text: &str) -> Response {
     })
 }
 
-/// Words in as many lines as they need, from the top of a place on. The layout of `ui`
-/// does not notice them.
+/// Renders wrapped text from the top of `rect`, without affecting the layout of `ui`.
 pub fn flow(ui: &mut Ui, rect: Rect, step: Type, ink: Color32, text: &str) {
     let place = UiBuilder::new().max_rect(rect).layout(Side::of(ui).column());
     label(&mut ui.new_child(place), step, ink, text);

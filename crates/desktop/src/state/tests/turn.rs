@@ -1,9 +1,9 @@
-//! Going to another part of a conversation.
+//! Tests for jumping to another part of a conversation.
 
 use super::*;
 
-/// The newest messages are read, older ones are on their way, and somebody goes to a hit of a
-/// search that is none of them. Gives back who waits for the older ones, and for the hit.
+/// Jumps to a search result outside the loaded newest messages while an older page is in flight.
+/// Returns the tags of the requests for the older page and for the result.
 fn turned() -> (State, [Why; 2]) {
     let mut state = open();
     state.act(Action::Go(Page::Chat(bob())));
@@ -20,7 +20,7 @@ fn asked(orders: &[Order]) -> Why {
     why.clone()
 }
 
-/// The newest row in view, and whether another part is on its way.
+/// Returns the newest row in view, and true if another range is loading.
 fn in_view(state: &State) -> (Option<u64>, bool) {
     let (thread, is_leaving) = state.threads[&bob()].in_view();
     (thread.last_row(), is_leaving)

@@ -56,7 +56,7 @@ fn a_program_that_has_moved_is_followed() {
     new.follow().expect("our own folder");
     assert!(fs::read_to_string(file(dir.path())).expect("there").contains("\"/new/place\""));
 
-    // What somebody turned off in the desktop's settings stays off.
+    // An entry that the user disabled in the desktop's settings stays disabled.
     let off = new.entry.clone() + "Hidden=true\n";
     fs::write(file(dir.path()), &off).expect("our own file");
     old.follow().expect("nothing to do");

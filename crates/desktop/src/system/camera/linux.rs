@@ -1,4 +1,4 @@
-//! Cameras as Linux has them.
+//! Video4Linux camera capture.
 
 use std::fs;
 use std::io;
@@ -12,16 +12,15 @@ use super::{Device, Fault, Format, Frame, Next};
 const DEVICES: &str = "/dev";
 const NAMES: &str = "/sys/class/video4linux";
 
-/// Where a QR code of an address is read from a hand's distance, and a laptop
-/// still takes each frame in time.
+/// A resolution high enough to scan an invite's QR code at arm's length, and low enough for a
+/// laptop to process every frame.
 const SIZE: (u32, u32) = (1280, 720);
-/// Frames in a second that are enough to aim with.
+/// A frame rate that is sufficient for aiming.
 const RATE: u32 = 30;
 
 const FORMATS: [(Format, &[u8; 4]); 2] = [(Format::Jpeg, b"MJPG"), (Format::Yuyv, b"YUYV")];
 
-/// What gives pictures; a camera has other devices beside, for what it knows of
-/// itself.
+/// Returns the devices that deliver frames. A camera also has other device nodes for its metadata.
 pub(super) fn devices() -> Vec<Device> {
     in_folders(Path::new(DEVICES), Path::new(NAMES))
         .into_iter()
@@ -29,8 +28,8 @@ pub(super) fn devices() -> Vec<Device> {
         .collect()
 }
 
-/// What may be a camera, without opening it. The time tells of rights, too: who may open a
-/// device is written down a moment after it appears.
+/// Returns the candidate devices without opening them. The ctime also reveals permission changes,
+/// which happen shortly after a device appears.
 pub(super) fn plugged() -> Vec<(String, i64, i64)> {
     let devices = in_folders(Path::new(DEVICES), Path::new(NAMES));
     let with_time = |device: Device| {
@@ -55,7 +54,7 @@ fn in_folders(devices: &Path, names: &Path) -> Vec<Device> {
     numbers.into_iter().filter_map(device).collect()
 }
 
-/// Hands over frames until it is told to stop.
+/// Passes frames to `take` until it asks to stop.
 pub(super) fn capture(
     device: &Device,
     mut take: impl FnMut(&Frame<'_>) -> Next,
@@ -81,7 +80,7 @@ pub(super) fn capture(
     }
 }
 
-/// What a camera can give.
+/// Returns the formats and resolutions that a camera supports.
 fn modes(camera: &rscam::Camera) -> Vec<(Format, (u32, u32))> {
     let sizes = |code: &[u8; 4]| match camera.resolutions(code) {
         Ok(ResolutionInfo::Discretes(sizes)) => sizes,
@@ -96,8 +95,8 @@ fn modes(camera: &rscam::Camera) -> Vec<(Format, (u32, u32))> {
     FORMATS.iter().flat_map(mode).collect()
 }
 
-/// The size nearest to the one that is wanted. Of the same size the first format,
-/// which needs less of the cable and so brings more frames.
+/// Returns the mode closest to the preferred resolution. On a tie the first format wins, which
+/// needs less bandwidth and so delivers more frames.
 fn best(modes: &[(Format, (u32, u32))]) -> Option<(Format, (u32, u32))> {
     let far = |(_, (width, height)): &&(Format, (u32, u32))| {
         width.abs_diff(SIZE.0).saturating_add(height.abs_diff(SIZE.1))
@@ -105,7 +104,8 @@ fn best(modes: &[(Format, (u32, u32))]) -> Option<(Format, (u32, u32))> {
     modes.iter().min_by_key(far).copied()
 }
 
-/// Intervals are parts of a second, as numerator and denominator.
+/// Returns the slowest sufficient frame interval. Intervals are fractions of a second, as numerator
+/// and denominator.
 fn slowest_that_is_enough(intervals: &[(u32, u32)]) -> (u32, u32) {
     let rate = |&&(parts, whole): &&(u32, u32)| whole / parts.max(1);
     let enough = intervals.iter().filter(|interval| rate(interval) >= RATE).min_by_key(rate);

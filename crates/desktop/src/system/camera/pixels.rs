@@ -1,4 +1,4 @@
-//! From the bytes of a camera to colours.
+//! Decodes camera frames to RGBA.
 
 use std::borrow::Cow;
 
@@ -7,12 +7,12 @@ use image::ImageFormat;
 use super::{Format, Frame};
 use crate::system::Picture;
 
-/// The width that a preview has at most.
+/// Maximum width of a preview.
 const PREVIEW_WIDTH_MAX: usize = 640;
-/// Frames are never larger; a JPEG file may claim to be.
+/// Real frames are never larger, but a JPEG header may claim to be.
 const SIDE_MAX: u32 = 4096;
 
-/// The colours of a frame; `None` when it is broken.
+/// Decodes a frame. Returns `None` if it is corrupt.
 pub(super) fn picture(frame: &Frame<'_>) -> Option<Picture> {
     match frame.format {
         Format::Jpeg => jpeg(frame.bytes),
@@ -33,8 +33,8 @@ fn jpeg(bytes: &[u8]) -> Option<Picture> {
     Some(Picture { size, rgba: picture.into_raw() })
 }
 
-/// Many cameras leave out the tables that are the same in each of their frames.
-/// The decoder knows them, and uses them where a frame says that it is a film's.
+/// Many cameras omit the Huffman tables, which are the same in every frame. The decoder uses the
+/// default tables if the frame is marked as Motion JPEG.
 fn with_tables(jpeg: &[u8]) -> Cow<'_, [u8]> {
     const TABLES: [u8; 2] = [0xFF, 0xC4];
     const OF_A_FILM: &[u8] = b"\xFF\xE0\x00\x07AVI1\x00";
@@ -60,7 +60,7 @@ fn yuyv(size: [usize; 2], bytes: &[u8]) -> Option<Picture> {
     Some(Picture { size, rgba })
 }
 
-/// BT.601 with its narrow range, in parts of 256.
+/// Converts limited-range BT.601 to RGBA, with coefficients in 1/256.
 fn colour(light: u8, blue: u8, red: u8) -> [u8; 4] {
     let light = 298 * (i32::from(light) - 16);
     let (blue, red) = (i32::from(blue) - 128, i32::from(red) - 128);
@@ -73,7 +73,7 @@ fn colour(light: u8, blue: u8, red: u8) -> [u8; 4] {
     ]
 }
 
-/// A frame as small as a window shows it.
+/// Downscales a frame to preview size.
 pub(super) fn preview(picture: &Picture) -> Picture {
     let [width, height] = picture.size;
     let step = width.div_ceil(PREVIEW_WIDTH_MAX).max(1);

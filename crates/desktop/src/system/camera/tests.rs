@@ -6,10 +6,10 @@ use image::{DynamicImage, RgbaImage};
 use super::*;
 use crate::system::qr::Code;
 
-/// A frame's side, as wide as a code with a little around it.
+/// A frame size that fits a code with a small margin.
 const SIZE: [usize; 2] = [640, 480];
 
-/// What a camera sees that looks at a screen with a code.
+/// Returns a camera's view of a screen that shows a code.
 fn scene(text: &str) -> Picture {
     let code = Code::new(text).expect("short").picture(6);
     let [width, height] = SIZE;
@@ -50,7 +50,7 @@ fn yuyv(picture: &Picture) -> Vec<u8> {
     picture.rgba.chunks_exact(8).flat_map(|two| [light(two), 128, light(&two[4..]), 128]).collect()
 }
 
-/// What is told after some frames of the same.
+/// Returns the events after scanning the same frame several times.
 fn told(format: Format, bytes: &[u8]) -> (Vec<Picture>, Vec<String>) {
     let told = RefCell::new((Vec::new(), Vec::new()));
     let mut scanner = Scanner::default();
@@ -83,7 +83,7 @@ fn codes_are_read_from_each_format() {
 
 #[test]
 fn colours_are_those_of_the_standard() {
-    // Two dots each: white, black, red, green, blue.
+    // Two pixels each: white, black, red, green, blue.
     let bytes = [
         [235, 128, 235, 128],
         [16, 128, 16, 128],

@@ -7,7 +7,7 @@ use zbus::zvariant::OwnedValue;
 use super::*;
 use crate::system::test;
 
-/// What the service of the test was asked.
+/// A call received by the mock service.
 #[derive(Debug, PartialEq, Eq)]
 enum Asked {
     Show { replaces: u32, title: String, text: String, actions: Vec<String>, app: String },
@@ -118,7 +118,7 @@ fn each_chat_has_one_and_a_click_tells_which() {
     let what = (3_u32, 2_u32);
     let gone = service.emit_signal(None::<&str>, PATH, SERVICE, "NotificationClosed", &what);
     block_on(gone).expect("the bus is there");
-    // What is told in order is worked off in order.
+    // Signals are processed in order.
     signal("ActionInvoked", 2, "default");
     next(&clicked);
     drop(notifier);
@@ -133,7 +133,7 @@ fn a_service_that_comes_later_is_found() {
     }
     let show = |text| Order::Show { chat: "bob".to_owned(), note: note("Bob", text) };
     let mut service = None;
-    // Taken only when the order before it has been tried.
+    // Evaluated only after the previous command has been attempted.
     let later = std::iter::once_with(|| {
         service = Some(Service::start(&[]));
         show("1 < 2")

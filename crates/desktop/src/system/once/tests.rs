@@ -76,7 +76,7 @@ fn nonsense_does_not_end_the_window() {
         caller.write_all(nonsense).expect("it reads");
         caller.shutdown(std::net::Shutdown::Write).expect("open until now");
         let mut answer = Vec::new();
-        // Closed with bytes unread, or in order: not taken in either case.
+        // Whether reset or closed cleanly, the request was not acknowledged.
         let _closed = caller.read_to_end(&mut answer);
         assert!(answer.is_empty());
     }

@@ -9,7 +9,7 @@ use crate::system::test;
 
 type Given = HashMap<String, OwnedValue>;
 
-/// Prints everything but what is called "no".
+/// A mock print portal that accepts every job except one titled "no".
 struct Printer(Sender<(u32, String)>);
 
 #[zbus::interface(name = "org.freedesktop.portal.Print")]

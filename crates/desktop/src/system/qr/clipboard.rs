@@ -1,4 +1,4 @@
-//! Pictures that people copied, or that they may paste.
+//! Reading and writing images on the clipboard.
 
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -9,7 +9,7 @@ use tortalk_qr::{Gray, find};
 use super::{ReadError, read_file};
 use crate::system::{NotHere, Picture};
 
-/// On most desktops a copy lives as long as who made it, so this is kept.
+/// Kept alive because on most desktops clipboard content lives only as long as its owner.
 static CLIPBOARD: Mutex<Option<Clipboard>> = Mutex::new(None);
 
 fn with_clipboard<T>(
@@ -32,7 +32,7 @@ pub(super) fn copy(picture: Picture) -> Result<(), NotHere> {
     })
 }
 
-/// The codes of a copied picture, or of the first copied file.
+/// Scans the clipboard's image, or else its first file, for QR codes.
 pub(super) fn read() -> Result<Vec<String>, ReadError> {
     if let Ok(copied) = with_clipboard(Clipboard::get_image) {
         let size = [copied.width, copied.height];
@@ -44,7 +44,7 @@ pub(super) fn read() -> Result<Vec<String>, ReadError> {
     read_file(&file.or_else(text).ok_or(ReadError::NothingCopied)?)
 }
 
-/// The file that a copied text names.
+/// Returns the file that a copied path or URL names.
 fn file_of(text: &str) -> Option<PathBuf> {
     let line = text.lines().next()?.trim();
     let path = match line.strip_prefix("file://") {
@@ -54,7 +54,7 @@ fn file_of(text: &str) -> Option<PathBuf> {
     Some(path.into()).filter(|path: &PathBuf| Path::is_absolute(path))
 }
 
-/// Takes `%20` and the like out of an address.
+/// Percent-decodes a URL path.
 fn unescape(address: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(address.len());
     let mut parts = address.split('%');
@@ -107,14 +107,14 @@ mod tests {
         with_clipboard(text).expect("there is a clipboard");
         assert_eq!(read().as_deref(), Ok(&["a file".to_owned()][..]));
 
-        // What another program copied.
+        // An image copied by another process.
         save_now(code("from elsewhere"), &file).expect("our own folder");
         let mut other = Command::new("xclip");
         other.args(["-selection", "clipboard", "-t", "image/png", "-i"]).arg(&file);
         let copied = other.stdout(Stdio::null()).stderr(Stdio::null()).status();
         let Some(copied) = test::started("xclip", copied) else { return };
         assert!(copied.success());
-        // It goes on in the background, and there is nothing until it answers.
+        // xclip continues in the background, and the clipboard is empty until it responds.
         let deadline = Instant::now() + Duration::from_secs(30);
         let mut found = read();
         while found == Err(ReadError::NothingCopied) && Instant::now() < deadline {

@@ -4,10 +4,10 @@ use super::Code;
 use crate::system::APP_NAME;
 use crate::system::pdf::{Font, HEIGHT, Page, WIDTH};
 
-/// The code with its light border: about 14 cm, to be read from a wall.
+/// Side of the code with its quiet zone: about 14 cm, so that it can be scanned from a wall.
 const CODE: usize = 400;
 const CODE_BOTTOM: usize = 330;
-/// The text below the code, for typing it in.
+/// Characters per line of the text below the code, which is for manual entry.
 const LETTERS_IN_LINE: usize = 48;
 const LETTER_HEIGHT: usize = 12;
 
@@ -15,7 +15,7 @@ pub(super) fn pdf(code: &Code) -> Vec<u8> {
     let (left, modules) = ((WIDTH - CODE) / 2, code.modules());
     let mut page = Page::default();
     page.text(Font::Bold, 24, WIDTH / 2 - 42, HEIGHT - 90, APP_NAME);
-    // From here on one module is one unit, and the first line is the top one.
+    // From here on, one module is one unit and y points down.
     let scale = CODE as f32 / modules as f32;
     page.draw(format_args!("q {scale:.5} 0 0 -{scale:.5} {left} {} cm\n", CODE_BOTTOM + CODE));
     for y in 0..modules {

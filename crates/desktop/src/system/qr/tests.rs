@@ -4,7 +4,7 @@ use std::process::Command;
 use super::*;
 use crate::system::test;
 
-/// An address with a relay, about as long as they are.
+/// An invite with a relay, of typical length.
 const ADDRESS: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzajzo4hkq7ixl\
     5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww23lnnvww23lnnvww23lnnvww23lnnvww23lnnv\
     wwqcainojswyylzfzsxqylnobwgkan37ulsioc2uddvwzh3pdgwal5b3gi7327xnmj4ldwxalvmqnpj6ymols7jm";
@@ -36,7 +36,7 @@ fn what_cannot_be_read_is_said_at_once() {
         fs::write(&file, bytes).expect("our own file");
         assert_eq!(read_file(&file), Err(ReadError::NotAPicture));
     }
-    // A few bytes that claim to be a huge picture.
+    // A few bytes that claim to be a huge image.
     let mut head = b"IHDR".to_vec();
     head.extend([100_000_u32.to_be_bytes(), 100_000_u32.to_be_bytes()].concat());
     head.extend([8, 0, 0, 0, 0]);

@@ -73,7 +73,7 @@ fn the_icon_comes_with_the_tray() {
         assert!(waited.elapsed() < Duration::from_secs(10), "the unread message does not show");
     }
 
-    // The last entry of the menu ends the program.
+    // The last menu entry quits the app.
     let (path, name) = ("/MenuBar", Some("com.canonical.dbusmenu"));
     let what = (0, -1, Vec::<String>::new());
     let menu = bus.call_method(Some(&*item), path, name, "GetLayout", &what);

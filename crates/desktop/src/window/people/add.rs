@@ -1,4 +1,4 @@
-//! Adding somebody: mine to show, theirs to take.
+//! The "Add contact" dialog: shows the user's invite and accepts another user's.
 
 use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
@@ -16,36 +16,36 @@ use crate::say;
 use crate::state::{About, Action, Camera, Machine, Page, Tone};
 use crate::window::Scene;
 
-/// A first hello has room for this many bytes.
+/// Maximum size of the greeting in a contact request.
 const WORDS_BYTES_MAX: usize = 1_024;
-/// What stands above and below the code, with the edges of the dialog and the window.
+/// Height of everything above and below the QR code, including dialog and window margins.
 const AROUND_CODE: f32 = 290.0;
-/// Smaller codes are hard to read for phones.
+/// Minimum side of the QR code. Smaller ones are hard for phones to scan.
 const CODE_MIN: f32 = 190.0;
-/// How long a button says that it has copied.
+/// Seconds for which the button shows "copied".
 const COPIED_S: f64 = 2.0;
 
-/// What is being typed, and what was made of it.
+/// The dialog's input and what was parsed from it.
 #[derive(Default)]
 pub(super) struct Memory {
     invite: String,
     name: String,
     words: String,
-    /// What `invite` was when `pasted` was found in it.
+    /// The value of `invite` from which `pasted` was parsed.
     read: String,
     pasted: Option<Pasted>,
-    /// The last invite that was taken from a picture, a camera or a link.
+    /// The last invite taken from an image, the camera or a link.
     scanned: Option<String>,
-    /// Something was read from a picture or a camera when it was last painted.
+    /// True if a scan was active in the last frame.
     scans: bool,
-    /// In a small window there is one half at a time.
+    /// The visible half, in a window too small for both.
     half: Half,
-    /// The half in which something was pressed last.
+    /// The half that the user last interacted with.
     used: Half,
     asked: bool,
     copied_at: Option<f64>,
     code: Code,
-    /// The code fills the window, for phones that are farther away.
+    /// True if the QR code fills the window, for scanning from a distance.
     large: bool,
     preview: Preview,
     begun: bool,
@@ -59,7 +59,8 @@ enum Half {
 }
 
 impl Memory {
-    /// Begins with somebody's invite. What was written to the one before is not for them.
+    /// Starts over with another invite, discarding the name and greeting typed for the previous
+    /// one.
     fn take(&mut self, invite: String) {
         self.invite = invite;
         self.name.clear();
@@ -89,7 +90,7 @@ impl Memory {
     }
 }
 
-/// Paints the dialog.
+/// Renders the dialog.
 pub(super) fn show(ui: &Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     memory.take_scanned(scene);
     if memory.large {
@@ -173,12 +174,12 @@ fn tabs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory) {
     ui.add_space(16.0);
 }
 
-/// The own invite, as a code and to be copied.
+/// Renders the user's invite as a QR code, with copy and export buttons.
 fn mine(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let say = |id| scene.words.say(id);
     let invite = scene.state.me.invite.as_str();
     let before = out.len();
-    // In a low window the buttons below it are to be seen too.
+    // Keep the buttons below the code visible in a short window.
     let high = ui.ctx().content_rect().height() - AROUND_CODE;
     let least = CODE_MIN / ui.ctx().zoom_factor().max(1.0);
     let side = high.clamp(least, least.max(ui.available_width()));
@@ -223,12 +224,12 @@ fn mine(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action
     notice(ui, Half::Mine, scene, memory);
 }
 
-/// Theirs: pasted, or read from a picture.
+/// Renders the half for another user's invite, pasted or scanned.
 fn theirs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let say = |id| scene.words.say(id);
     let before = out.len();
     let fault = match memory.pasted {
-        // While it is typed by hand its end is missing all the time.
+        // An invite typed by hand is incomplete until the end.
         Some(Pasted::Wrong(id)) if memory.invite.trim().len() > 5 => Some(say(id)),
         _ => None,
     };
@@ -265,7 +266,7 @@ fn theirs(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Acti
     }
 }
 
-/// What came of the last thing that was done, in the half in which that was.
+/// Shows the result of the last action, in the half where it was taken.
 fn notice(ui: &mut Ui, half: Half, scene: Scene<'_>, memory: &Memory) {
     let notice = scene.state.notice.as_ref().filter(|notice| notice.about == About::Dialog);
     if let Some(notice) = notice.filter(|_| memory.used == half) {
@@ -274,7 +275,7 @@ fn notice(ui: &mut Ui, half: Half, scene: Scene<'_>, memory: &Memory) {
     }
 }
 
-/// Other ways than the clipboard's text.
+/// Renders the alternatives to pasting text.
 fn scan(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let t = theme::of(ui);
     let say = |id| scene.words.say(id);
@@ -322,7 +323,7 @@ fn wide(ui: &mut Ui, glyph: Icon, words: &str) -> bool {
     button(ui, Kind::Quiet, Some(glyph), words, Some(width)).clicked()
 }
 
-/// An invite is there: what to do with it.
+/// Renders the form for a recognised invite.
 fn take(
     ui: &mut Ui,
     found: &Found,

@@ -1,4 +1,4 @@
-//! What stands there until a profile is open.
+//! The screens shown until a profile is open.
 
 use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
@@ -17,17 +17,17 @@ use crate::window::Scene;
 
 const WIDTH: f32 = 360.0;
 
-/// What is being typed.
+/// The input on these screens.
 #[derive(Default)]
 pub(super) struct Memory {
     name: String,
     passphrase: Zeroizing<String>,
     shown: bool,
-    /// Somebody wants to go on with the name as it is.
+    /// True once the user has tried to submit the name.
     tried: bool,
 }
 
-/// Paints it.
+/// Renders the screen for the current stage.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -35,7 +35,7 @@ pub(super) fn show(
     memory: &mut Memory,
     out: &mut Vec<Action>,
 ) {
-    // The sign stands at one place from the first frame to the last: nothing jumps.
+    // Keep the logo at a fixed position in every stage, so that nothing jumps.
     let top = (rect.height() / 2.0 - 250.0).max(24.0);
     let stage = &scene.state.stage;
     if !matches!(stage, Stage::Locked { .. }) {
@@ -65,7 +65,7 @@ fn sign(ui: &mut Ui) {
     ui.add_space(24.0);
 }
 
-/// One field, one button.
+/// Renders the first-start screen: one field and one button.
 fn welcome(
     ui: &mut Ui,
     busy: bool,
@@ -145,7 +145,7 @@ fn locked(
         (Icon::Eye, "people-lock-show")
     };
     let place = Side::of(ui).end(rect, 22.0);
-    // A name of its own, not that of its words: they change, and the keyboard stays on it.
+    // Use a fixed id: the label changes, and the button must keep the focus.
     if ui.push_id("eye", |ui| icon_button(ui, place, glyph, &say(eye))).inner.clicked() {
         memory.shown = !memory.shown;
     }
@@ -165,7 +165,7 @@ fn locked(
     }
 }
 
-/// What is saved and what is lost stands there before anything is done.
+/// Shows what can be salvaged and what is lost before anything is changed.
 fn damaged(ui: &mut Ui, busy: bool, found: &Salvaged, scene: Scene<'_>, out: &mut Vec<Action>) {
     let say = |id| scene.words.say(id);
     says(ui, Type::Title, false, &say("people-damaged-title"), 8.0);
@@ -203,7 +203,7 @@ fn broken(ui: &mut Ui, line: &str, scene: Scene<'_>, out: &mut Vec<Action>) {
     let say = |id| scene.words.say(id);
     says(ui, Type::Title, false, &say("people-broken-title"), 8.0);
     says(ui, Type::Body, false, line, 28.0);
-    // Without a folder the one is tried again that was to be opened.
+    // With an empty path, the backend retries the profile that it was opening.
     let tried = scene.state.folder.clone().unwrap_or_default();
     let (again, copy, folder) =
         (say("people-broken-again"), say("people-broken-copy"), say("people-broken-folder"));
@@ -227,7 +227,7 @@ fn broken(ui: &mut Ui, line: &str, scene: Scene<'_>, out: &mut Vec<Action>) {
     }
 }
 
-/// What begins at the start of a line, in a column whose other words are centred.
+/// Renders start-aligned content inside a centred column.
 fn in_column<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
     let column = Side::of(ui).column();
     ui.allocate_ui_with_layout(vec2(ui.available_width(), 0.0), column, content).inner

@@ -1,4 +1,4 @@
-//! Pictures of this dialog: the own invite as a QR code, and what the camera sees.
+//! The dialog's images: the user's invite as a QR code, and the camera preview.
 
 use std::sync::Arc;
 
@@ -14,28 +14,28 @@ use crate::look::{
 };
 use crate::state::Picture;
 
-/// The white edge that readers need, in squares of the code.
+/// Width of the quiet zone that scanners need, in modules.
 const QUIET: usize = 4;
 const DARK: Color32 = Color32::from_rgb(0x1C, 0x1B, 0x22);
 
-/// A code that was made once, for as long as its text stays.
+/// A QR code, cached while its text is unchanged.
 #[derive(Default)]
 pub(super) struct Code {
     text: String,
-    /// One that stands more dirt, and one with larger squares where that is worth it.
+    /// Two encodings: one with more error correction, and one whose modules may be larger.
     made: Vec<QrCode>,
 }
 
 impl Code {
-    /// Paints the invite into a white square; dark on white in both themes, since phones read
-    /// nothing else. While there is no invite it stays empty.
+    /// Paints the invite in a white square, which stays empty while there is no invite. It is dark
+    /// on white in both themes, because phones read nothing else.
     pub(super) fn show(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) {
         let (rect, response) = ui.allocate_exact_size(vec2(side, side), Sense::hover());
         response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
         self.paint(ui, invite, rect);
     }
 
-    /// The same, to be clicked: `name` says what happens then.
+    /// Shows the code as a button. `name` describes its action.
     pub(super) fn button(&mut self, ui: &mut Ui, invite: &str, side: f32, name: &str) -> Response {
         let sense = if invite.is_empty() { Sense::hover() } else { Sense::click() };
         let (rect, response) = ui.allocate_exact_size(vec2(side, side), sense);
@@ -52,13 +52,13 @@ impl Code {
         ui.painter().add(RectShape::new(rect, corner, Color32::WHITE, edge, StrokeKind::Inside));
         if self.text != invite {
             invite.clone_into(&mut self.text);
-            // Capitals keep the code in its small mode, and so its squares large.
+            // Upper case allows the compact alphanumeric mode, and so larger modules.
             let text = invite.to_ascii_uppercase();
             let make = |level| QrCode::with_error_correction_level(&text, level).ok();
             self.made = [EcLevel::M, EcLevel::L].into_iter().filter_map(make).collect();
         }
         let pixels = ui.pixels_per_point();
-        // The first of those with the largest squares.
+        // Pick the first encoding among those with the largest modules.
         let best = self.made.iter().rev().max_by_key(|code| step(code, rect, pixels));
         if let Some(code) = best.filter(|_| !invite.is_empty()) {
             paint(ui.painter(), code, rect);
@@ -66,8 +66,8 @@ impl Code {
     }
 }
 
-/// The side of a square in pixels. Whole ones, or there are seams between squares, and some
-/// are wider than others.
+/// Returns the side of a module in pixels. It must be whole, or modules have seams and uneven
+/// widths.
 fn step(code: &QrCode, rect: Rect, pixels: f32) -> usize {
     let all = (rect.width() * pixels).max(0.0) as usize;
     (all / (code.width() + 2 * QUIET)).max(1)
@@ -88,7 +88,7 @@ fn paint(painter: &Painter, code: &QrCode, rect: Rect) {
     painter.add(Shape::mesh(mesh));
 }
 
-/// The camera's newest picture, kept as a texture until the next one.
+/// The latest camera frame, cached as a texture.
 #[derive(Default)]
 pub(super) struct Preview {
     texture: Option<TextureHandle>,
@@ -96,7 +96,7 @@ pub(super) struct Preview {
 }
 
 impl Preview {
-    /// Paints it as in a mirror: so people find the right place for what they hold.
+    /// Paints the frame mirrored, which makes it easier to position the code.
     pub(super) fn show(&mut self, ui: &mut Ui, seen: Option<&Picture>, name: &str, wait: &str) {
         let t = theme::of(ui);
         let width = ui.available_width();
@@ -121,7 +121,7 @@ impl Preview {
         }
         let Some(texture) = &self.texture else { return };
         let (wide, high) = (seen.width as f32, seen.height as f32);
-        // As much of the picture as fills the place, from its middle.
+        // Crop the centre of the frame to fill the area.
         let share = vec2((high * 4.0 / 3.0 / wide).min(1.0), (wide * 0.75 / high).min(1.0));
         let part = Rect::from_center_size(pos2(0.5, 0.5), share);
         let mirrored =

@@ -1,4 +1,4 @@
-//! What can be done with a contact: compare numbers, another name, remove, block.
+//! Contact dialogs: verify, rename, remove and block.
 
 use eframe::egui::{Align, Layout, Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
 use tortalk_node::textnorm;
@@ -15,21 +15,21 @@ use crate::say;
 use crate::state::{About, Action, PersonId};
 use crate::window::Scene;
 
-/// As wide as five digits and the room around them.
+/// Width of a group of five digits with its padding.
 const GROUP: f32 = 84.0;
 
-/// What these dialogs remember.
+/// State of these dialogs.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// The numbers differ, somebody said.
+    /// True if the user reported that the numbers differ.
     differ: bool,
-    /// The new name, once the old one was put there.
+    /// The edited name, initialised from the current one.
     name: Option<String>,
     /// The name field has had the focus.
     has_focused: bool,
 }
 
-/// Two people and the number that both of them see.
+/// Renders the dialog for comparing safety numbers.
 pub(super) fn verify(
     ui: &Ui,
     who: &PersonId,
@@ -88,7 +88,7 @@ pub(super) fn verify(
 }
 
 fn faces(ui: &mut Ui, who: &PersonId, name: &str, scene: Scene<'_>) {
-    // In a low window the numbers and what to say of them come first.
+    // In a short window, the numbers and their explanation take priority.
     if ui.ctx().content_rect().height() < 560.0 {
         return;
     }
@@ -102,8 +102,8 @@ fn faces(ui: &mut Ui, who: &PersonId, name: &str, scene: Scene<'_>) {
     ui.add_space(16.0);
 }
 
-/// The groups stand from left to right in every language: two people who read to each other
-/// may have different ones.
+/// Renders the digit groups left to right in every language, because the two users may use
+/// different languages.
 fn numbers(ui: &mut Ui, number: Option<&str>, scene: Scene<'_>) {
     let t = theme::of(ui);
     let groups: Vec<&str> = number.unwrap_or_default().split_whitespace().collect();
@@ -128,7 +128,7 @@ fn numbers(ui: &mut Ui, number: Option<&str>, scene: Scene<'_>) {
     }
 }
 
-/// What to do when the numbers are not the same.
+/// Renders the advice for mismatched numbers.
 fn differ(
     ui: &mut Ui,
     who: &PersonId,
@@ -153,7 +153,7 @@ fn differ(
     }
 }
 
-/// Another name for somebody.
+/// Renders the rename dialog.
 pub(super) fn rename(
     ui: &Ui,
     who: &PersonId,
@@ -202,7 +202,7 @@ pub(super) fn rename(
     }
 }
 
-/// What removing somebody means.
+/// Renders the confirmation for removing a contact.
 pub(super) fn remove(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
     let name = scene.state.name_of(who);
     let words = scene.words;
@@ -219,7 +219,7 @@ pub(super) fn remove(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Ac
     }
 }
 
-/// What blocking somebody means.
+/// Renders the confirmation for blocking a contact.
 pub(super) fn block(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Action>) {
     let name = scene.state.name_of(who);
     let words = scene.words;
@@ -235,7 +235,7 @@ pub(super) fn block(ui: &Ui, who: &PersonId, scene: Scene<'_>, out: &mut Vec<Act
     }
 }
 
-/// A question with what follows from it. The keyboard begins on the way out.
+/// Renders a confirmation dialog that lists the consequences. Keyboard focus starts on Cancel.
 fn sure(
     ui: &Ui,
     title: &str,
@@ -259,7 +259,7 @@ fn sure(
     pressed == Some(1)
 }
 
-/// What did not work, where the person tried it.
+/// Shows the dialog's notice, if any.
 pub(super) fn notice(ui: &mut Ui, scene: Scene<'_>) {
     if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.about == About::Dialog) {
         told(ui, notice.tone, &notice.line.localize(scene.words));

@@ -1,4 +1,4 @@
-//! Several pictures that were dropped at once: what each of them is.
+//! The results for several images dropped at once.
 
 use eframe::egui::Ui;
 
@@ -8,8 +8,8 @@ use crate::say;
 use crate::state::{Dropped, Holds};
 use crate::window::Scene;
 
-/// What is in each of several pictures. Returns an invite of somebody new that was clicked;
-/// `taken` is in the field.
+/// Lists the content of each dropped image. Returns the invite of a non-contact if one was clicked.
+/// `taken` is the invite already in the field.
 pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, taken: &str) -> Option<String> {
     let all = &scene.state.scan.dropped;
     if all.is_empty() {
@@ -32,7 +32,8 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, taken: &str) -> Option<String>
     chosen.map(str::to_owned)
 }
 
-/// What a picture holds in a few words; the invite, where it is of somebody new.
+/// Returns a short description of an image's content, and its invite if that belongs to a
+/// non-contact.
 fn what_it_is<'a>(scene: Scene<'_>, holds: &'a Holds) -> (String, Option<&'a str>) {
     let say = |id| scene.words.say(id).into_owned();
     let text = match holds {

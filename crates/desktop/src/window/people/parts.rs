@@ -1,4 +1,4 @@
-//! What several of these views are made of.
+//! Widgets shared by these views.
 
 use eframe::egui::{
     Align, CornerRadius, Layout, Rect, Role, ScrollArea, Sense, Stroke, StrokeKind, Ui, UiBuilder,
@@ -14,13 +14,13 @@ use crate::look::{
 use crate::state::{Action, Page, PersonId, Tone};
 use crate::window::Scene;
 
-/// The header of a page.
+/// Height of a page header.
 const HEADER: f32 = 64.0;
-/// Between buttons that stand side by side.
+/// Gap between adjacent buttons.
 const GAP: f32 = 8.0;
 
-/// A column in the middle of `rect`, `top` below its upper edge, that scrolls when it is
-/// higher than there is room. What is in it is centred.
+/// Renders a scrollable column of centred content in the middle of `rect`, `top` below its upper
+/// edge.
 pub(super) fn column(ui: &mut Ui, rect: Rect, width: f32, top: f32, content: impl FnOnce(&mut Ui)) {
     let scroll = |ui: &mut Ui| {
         ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {
@@ -38,7 +38,7 @@ pub(super) fn column(ui: &mut Ui, rect: Rect, width: f32, top: f32, content: imp
     ui.scope_builder(UiBuilder::new().max_rect(rect), scroll);
 }
 
-/// The header of a page, with the way back where there is one column. Returns what is below.
+/// Renders a page header, with a back button in the one-column layout. Returns the area below it.
 pub(super) fn header(
     ui: &mut Ui,
     rect: Rect,
@@ -64,8 +64,8 @@ pub(super) fn header(
     below
 }
 
-/// Buttons side by side where all their words fit, else below each other. Returns the one that
-/// was pressed.
+/// Renders buttons side by side if all labels fit, otherwise stacked. Returns the index of the
+/// pressed one.
 pub(super) fn buttons(ui: &mut Ui, all: &[(Kind, Option<Icon>, &str)]) -> Option<usize> {
     let width = ui.available_width();
     let color = theme::of(ui).text;
@@ -102,7 +102,7 @@ pub(super) fn buttons(ui: &mut Ui, all: &[(Kind, Option<Icon>, &str)]) -> Option
     pressed
 }
 
-/// Lines that each say one thing, with a mark before them.
+/// Renders a list of statements, each with an icon.
 pub(super) fn points(ui: &mut Ui, all: &[(Icon, String)]) {
     let t = theme::of(ui);
     let width = ui.available_width();
@@ -118,8 +118,8 @@ pub(super) fn points(ui: &mut Ui, all: &[(Icon, String)]) {
     }
 }
 
-/// Words on a surface of amber or red: to be read before one goes on. `face` paints what stands
-/// before them, 36 wide, around the place that it is given.
+/// Renders an amber or red warning box. `face` paints the 36 px leading element, centred on the
+/// position that it receives.
 pub(super) fn warning(
     ui: &mut Ui,
     grave: bool,
@@ -149,7 +149,7 @@ pub(super) fn warning(
     }
 }
 
-/// What came of something, good or bad, where the person did it.
+/// Renders an inline success or error message.
 pub(super) fn told(ui: &mut Ui, tone: Tone, text: &str) {
     let t = theme::of(ui);
     let (ink, glyph, role) = match tone {
@@ -168,21 +168,21 @@ pub(super) fn told(ui: &mut Ui, tone: Tone, text: &str) {
     paint(ui, pos2(x, rect.top() + 10.0), said);
 }
 
-/// A few words in the middle that flow, with room below them.
+/// Renders wrapped text with space below it.
 pub(super) fn says(ui: &mut Ui, ty: Type, soft: bool, text: &str, below: f32) {
     let t = theme::of(ui);
     label(ui, ty, if soft { t.soft } else { t.text }, text);
     ui.add_space(below);
 }
 
-/// The start of who somebody is, in groups: what tells two people of one name apart.
+/// Returns the first digits of an identity, in groups, to distinguish users with the same name.
 pub(in crate::window) fn digits(who: &PersonId) -> String {
     let start: Vec<char> = who.as_str().chars().take(8).collect();
     let groups: Vec<String> = start.chunks(4).map(|group| group.iter().collect()).collect();
     groups.join(" ")
 }
 
-/// Why a text is no name, as the id of what to say.
+/// Validates a name. Returns the message id of the error, if any.
 pub(super) fn name_fault(name: &str) -> Option<&'static str> {
     use tortalk_node::name::{NameError, check};
     match check(name.trim()) {

@@ -1,46 +1,46 @@
-//! The invite in what people paste, whose it is, and what to say where there is none.
+//! Finds an invite in pasted text, classifies its owner and explains parse errors.
 
 use tortalk_node::invite::{Invite, InviteError};
 
 use crate::state::{PersonId, State};
 
-/// What is in a text.
+/// The result of parsing pasted text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Pasted {
-    /// Nothing.
+    /// The text is blank.
     Nothing,
     /// An invite.
     Invite(Found),
-    /// What was meant to be one: the name of the text that says what to do.
+    /// A malformed invite, with the message id of the advice.
     Wrong(&'static str),
 }
 
 /// An invite that was found.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Found {
-    /// `mesh:…` alone.
+    /// Only the `mesh:…` text.
     pub(super) text: String,
-    /// Whose.
+    /// The owner's identity.
     pub(super) who: PersonId,
-    /// It helps only while its owner is near.
+    /// True if it works only while its owner is nearby.
     pub(super) near_only: bool,
 }
 
-/// Whose invite it is, as far as that changes what can be done with it.
+/// The relation of an invite's owner to the user, which determines the available actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Whose<'a> {
-    /// Somebody's who is no contact.
+    /// Not a contact.
     Strangers,
-    /// The own one.
+    /// The user.
     Mine,
-    /// A contact's, who is called so.
+    /// A contact, with this name.
     Friends(&'a str),
-    /// Of somebody who is blocked.
+    /// A blocked contact.
     Blocked,
 }
 
 impl Found {
-    /// Whose it is.
+    /// Classifies the invite's owner.
     pub(super) fn whose<'a>(&self, state: &'a State) -> Whose<'a> {
         match state.people.get(&self.who) {
             _ if self.who == state.me.id => Whose::Mine,
@@ -68,7 +68,7 @@ pub(super) fn find(text: &str) -> Pasted {
     }
 }
 
-/// The text that says what to do about a fault.
+/// Returns the message id of the advice for a parse error.
 const fn advice(error: InviteError) -> &'static str {
     match error {
         InviteError::NotAnAddress => "people-invite-none",
@@ -89,9 +89,9 @@ mod tests {
     const FULL: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzaj\
     zo4hkq7ixl5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww\
     23lnnvww23lnnvww23lnnvww23lnnvww23lnnvwwqbz3pktza";
-    /// `invite-bare` there.
+    /// `invite-bare` from the same file.
     const BARE: &str = "mesh:acfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzngwmwda";
-    /// A bare one of somebody else.
+    /// A bare invite of another identity.
     const OTHER: &str = "mesh:adveu3dd4kofecv66vihwezoyx4zkr3wv27l464siipou2iui3jczwl5zxfa";
     const WHO: &str = "8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c";
 

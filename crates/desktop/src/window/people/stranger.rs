@@ -1,5 +1,5 @@
-//! People who are no contacts: who asks, and who is near. A name is what they call
-//! themselves, so it stands in quotes, and the start of their number beside it.
+//! Pages for non-contacts: contact requests and nearby users. Their names are self-chosen, so each
+//! is shown in quotes, next to the first digits of the identity.
 
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
@@ -17,26 +17,26 @@ use crate::window::Scene;
 use crate::words::when;
 
 const WIDTH: f32 = 420.0;
-/// A first hello has room for this many bytes.
+/// Maximum size of the greeting in a contact request.
 pub(super) const WORDS_BYTES_MAX: usize = 1_024;
 
-/// What is being said to somebody nearby.
+/// The greeting being written to a nearby user.
 #[derive(Default)]
 pub(super) struct Memory {
     to: Option<PersonId>,
     words: String,
-    /// The field has had the keyboard since the page was opened.
+    /// True if the field has had the focus since the page was opened.
     begun: bool,
 }
 
 impl Memory {
-    /// Another page is open.
+    /// Records that another page is open.
     pub(super) const fn leave(&mut self) {
         self.begun = false;
     }
 }
 
-/// Paints somebody who asks to be a contact.
+/// Renders an incoming contact request.
 pub(super) fn request(
     ui: &mut Ui,
     rect: Rect,
@@ -44,7 +44,7 @@ pub(super) fn request(
     scene: Scene<'_>,
     out: &mut Vec<Action>,
 ) {
-    // No name in the header: a stranger never looks like a contact.
+    // No name in the header: a stranger must never look like a contact.
     let below = header(ui, rect, &scene.words.say("people-request-head"), scene, out);
     let asks = scene.state.requests.iter().find(|asks| asks.identity == who.as_str());
     let blocked = scene.state.people.get(who).is_some_and(|person| person.is_blocked());
@@ -62,7 +62,7 @@ pub(super) fn request(
     });
 }
 
-/// Paints somebody nearby, to say hello to.
+/// Renders the page for saying hello to a nearby user.
 pub(super) fn hello(
     ui: &mut Ui,
     rect: Rect,
@@ -139,7 +139,7 @@ fn asking(
     says(ui, Type::Small, true, &say("people-request-learn"), 0.0);
 }
 
-/// Who has accepted us already needs no words.
+/// Renders the buttons for a peer who has already accepted us, which needs no greeting.
 fn accept(ui: &mut Ui, who: &PersonId, careful: bool, scene: Scene<'_>, out: &mut Vec<Action>) {
     problem(ui, scene);
     let kind = if careful { Kind::Quiet } else { Kind::Main };
@@ -189,7 +189,7 @@ fn greet(
     says(ui, Type::Small, true, &say("people-hello-learn"), 0.0);
 }
 
-/// Who is linked is found by the digits of their identity.
+/// A linked peer is added by the digits of its identity.
 fn add(who: &PersonId, text: &str) -> Action {
     Action::Add { invite: who.as_str().to_owned(), name: String::new(), text: text.to_owned() }
 }
@@ -220,8 +220,8 @@ fn bubble(ui: &mut Ui, text: &str) {
     ui.add_space(8.0);
 }
 
-/// Somebody uses a contact's name: said in words, not left to be noticed. An identity is its
-/// key, so somebody who lost their device comes back as a stranger like this one.
+/// Warns explicitly if the stranger uses a contact's name. An identity is its key, so a contact who
+/// lost their device also comes back looking like this.
 fn namesake(ui: &mut Ui, who: &PersonId, scene: Scene<'_>) -> bool {
     let Some(known) = scene.state.namesake(who) else { return false };
     let title = say!(scene.words, "people-namesake", name = &known.name);
@@ -252,7 +252,7 @@ fn problem(ui: &mut Ui, scene: Scene<'_>) {
     }
 }
 
-/// Less air where the window is low.
+/// Returns the top margin, which is smaller in a short window.
 fn top(rect: Rect) -> f32 {
     (rect.height() * 0.08).clamp(16.0, 56.0)
 }

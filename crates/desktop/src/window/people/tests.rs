@@ -1,4 +1,4 @@
-//! These views as people use them: with the keyboard alone, in small windows, with long names.
+//! Tests of these views with keyboard only, in small windows and with long names.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -19,10 +19,10 @@ use crate::window::access::*;
 const USUAL: [f32; 2] = [1280.0, 860.0];
 /// The smallest window.
 const SMALL: [f32; 2] = [360.0, 480.0];
-/// The usual window at 200 %.
+/// The default window at 200 %.
 const DOUBLE: [f32; 2] = [640.0, 430.0];
 
-/// Of somebody else than [`INVITE`].
+/// An invite of a different identity than [`INVITE`].
 const OTHER_INVITE: &str = "mesh:ad6rojbylkqmow3e7n4m2ybpuhmzd7pl65vrhrmo24bovsbv5h3bq7mkkoea";
 const OTHER_INVITED: &str = "fd1724385aa0c75b64fb78cd602fa1d991fdebf76b13c58ed702eac835e9f618";
 
@@ -73,7 +73,7 @@ fn says(window: &Harness<'_, Shown>, text: &str) -> bool {
     window.query_all_by_label_contains(text).next().is_some()
 }
 
-/// Moves with Tab to what has this name.
+/// Presses Tab until the widget with this name has the focus.
 fn tab_to(window: &mut Harness<'_, Shown>, label: &str) {
     for _ in 0..40 {
         let focused = window.query_all_by_label(label).any(|node| node.is_focused());
@@ -105,7 +105,7 @@ fn the_first_start_takes_a_name_and_enter() {
     assert!(!says(&window, "Enter a name"));
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done, [Action::Begin("Ada".into())]);
-    // While it is made, nothing is made twice.
+    // A second Enter does not create a second profile.
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done.len(), 1);
 }
@@ -130,7 +130,7 @@ fn a_passphrase_is_hidden_until_asked_and_gone_when_it_was_tried() {
     let mut window = window(at(Stage::Locked { busy: false, wrong: false }), "en", USUAL);
     window.run();
     write(&mut window, "correct horse");
-    // Long enough for it to be something that Ctrl Z could bring back.
+    // Wait long enough for an undo point to be recorded.
     window.run_steps(10);
     let heard = |window: &Harness<'_, Shown>| format!("{:?}", window.kittest_state().root());
     assert!(!heard(&window).contains("horse"));
@@ -139,7 +139,7 @@ fn a_passphrase_is_hidden_until_asked_and_gone_when_it_was_tried() {
     window.state_mut().state.stage = Stage::Locked { busy: false, wrong: true };
     window.run();
     assert!(says(&window, "Wrong passphrase"));
-    // Nothing brings back what was typed before.
+    // Undo does not restore the earlier input.
     window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
     press(&mut window, Key::Enter);
     assert_eq!(window.state().done.len(), 1);
@@ -175,7 +175,7 @@ fn what_is_saved_and_lost_is_said_before_anything_is_done() {
     state.hear(News::Opens("/profiles/alice".into()));
     let mut window = window(state, "en", USUAL);
     window.run();
-    // What is put in keeps its own direction.
+    // Interpolated values are bidi-isolated.
     assert!(says(&window, "Contacts: \u{2068}12\u{2069} recoverable, \u{2068}1\u{2069} lost"));
     assert!(says(&window, "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}?\u{2069} lost"));
     click(&mut window, "Open profile folder");
@@ -203,7 +203,7 @@ fn somebody_is_added_by_the_keyboard_alone() {
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: INVITE.into(), name: "Eve".into(), text: "Hi".into() };
     assert_eq!(window.state().done.last(), Some(&add));
-    // A second Enter asks nobody twice; after a refusal one can try again.
+    // A second Enter sends no duplicate request; after an error the user can retry.
     press(&mut window, Key::Enter);
     let adds = |window: &Harness<'_, Shown>| {
         window.state().done.iter().filter(|done| matches!(done, Action::Add { .. })).count()
@@ -379,7 +379,7 @@ fn somebody_nearby_hears_a_few_words() {
     let dana = PersonId::new(DANA);
     let mut window = window(on(Page::Hello(dana.clone())), "en", SMALL);
     window.run();
-    // The keyboard is where one writes.
+    // The greeting field has the focus.
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
     let add = Action::Add { invite: DANA.into(), name: String::new(), text: "Hi".into() };
@@ -401,7 +401,7 @@ fn who_has_accepted_us_is_accepted_without_words() {
     assert_eq!(window.state().done, [add]);
 }
 
-/// A name as long as one may be, in this script.
+/// Returns a name of maximum length in this script.
 fn long(letters: &str) -> String {
     let mut name = String::new();
     for letter in letters.chars().cycle() {
@@ -413,7 +413,7 @@ fn long(letters: &str) -> String {
     name
 }
 
-/// Everything that can be pressed lies within the width of the window.
+/// Asserts that every control is within the window's width.
 fn fits(window: &Harness<'_, Shown>, what: &str) {
     let width = window.ctx.content_rect().width();
     let modal = window.state().state.dialog.is_some();

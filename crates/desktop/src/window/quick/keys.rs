@@ -1,4 +1,4 @@
-//! Ctrl /: what can be done with which keys.
+//! The keyboard shortcuts dialog (Ctrl /).
 
 use eframe::egui::{Sense, Ui, vec2};
 
@@ -8,7 +8,7 @@ use crate::look::widgets::{self, Anchor};
 use crate::state::Action;
 use crate::window::Scene;
 
-/// Names of keys, and the text that says what they do.
+/// Each shortcut and the message id of its description.
 const KEYS: &[(&str, &str)] = &[
     ("Ctrl K", "side-keys-find"),
     ("Ctrl N", "side-add"),

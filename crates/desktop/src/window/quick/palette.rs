@@ -1,4 +1,4 @@
-//! Ctrl K: everybody whom the program knows and everything that it can do, by a few letters.
+//! The command palette (Ctrl K): finds any known person or command from a few letters.
 
 use eframe::egui::{Align, Align2, Key, Modal, Modifiers, ScrollArea, Sense, Ui, UiBuilder, vec2};
 
@@ -11,13 +11,13 @@ use crate::state::{Action, Page};
 use crate::window::side::Names;
 use crate::window::{Scene, settings};
 
-/// What it remembers while it is open.
+/// The palette's state while it is open.
 #[derive(Default)]
 pub(super) struct Memory {
     typed: String,
     picked: usize,
     names: Names,
-    /// It was shown in the last frame.
+    /// True if it was shown in the last frame.
     open: bool,
 }
 
@@ -40,7 +40,7 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut
         if field(ui, scene, memory, fresh) {
             memory.picked = 0;
         }
-        // After the field: a last letter and Enter may come in one frame.
+        // After the field, because a last letter and Enter may arrive in one frame.
         let mut things = found(scene, &memory.names, &memory.typed);
         let count = things.len().max(1);
         let picked = memory.picked.min(count - 1) + count;
@@ -61,7 +61,7 @@ pub(super) fn show(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, out: &mut
     }
 }
 
-/// What was found; the one that was clicked.
+/// Renders the results and returns the clicked one.
 fn rows(
     ui: &mut Ui,
     scene: Scene<'_>,
@@ -91,7 +91,7 @@ fn rows(
     clicked
 }
 
-/// The field; true when something was typed.
+/// Renders the query field. Returns true if the query changed.
 fn field(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, fresh: bool) -> bool {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
     let before = memory.typed.clone();
@@ -109,7 +109,7 @@ fn field(ui: &mut Ui, scene: Scene<'_>, memory: &mut Memory, fresh: bool) -> boo
 fn carry_out(ui: &Ui, thing: Thing<'_>, out: &mut Vec<Action>) {
     out.push(Action::Used(thing.key));
     match thing.does {
-        // Another dialog takes the place of this one.
+        // Another dialog replaces this one.
         Does::Act(action @ Action::Ask(_)) => out.push(action),
         Does::Act(action) => out.extend([Action::Close, action]),
         Does::Set(part) => {

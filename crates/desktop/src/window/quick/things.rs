@@ -1,4 +1,4 @@
-//! Everything that the palette can find: people, what one can do, settings.
+//! The palette's items: people, commands and settings.
 
 use tortalk_client::words::safety::Stand;
 
@@ -11,36 +11,36 @@ use crate::window::settings::Part;
 use crate::window::side::Names;
 use crate::window::side::find::{Fit, fit, fold};
 
-/// People that are shown before anything is typed.
+/// Number of people shown before anything is typed.
 const PEOPLE: usize = 5;
-/// Rows at the most; who looks for more types on.
+/// Maximum number of results. Typing more narrows them.
 const ROWS_MAX: usize = 40;
 
-/// Something that the palette can find.
+/// A palette item.
 pub(super) struct Thing<'a> {
-    /// What stands in front of it.
+    /// The leading icon or avatar.
     pub(super) lead: Lead<'a>,
-    /// Its name.
+    /// The label.
     pub(super) words: String,
-    /// Other words by which it is found.
+    /// Additional search keywords.
     also: String,
-    /// Keys that do the same.
+    /// The keyboard shortcut.
     pub(super) keys: &'static str,
-    /// Under which name its uses are counted.
+    /// The key under which its uses are counted.
     pub(super) key: String,
-    /// What it does.
+    /// The command to run.
     pub(super) does: Does,
 }
 
-/// What a thing does.
+/// The command of a palette item.
 pub(super) enum Does {
-    /// Something that a person can do elsewhere, too.
+    /// An action that is also available elsewhere.
     Act(Action),
-    /// Opens the settings at a place.
+    /// Opens the settings at this entry.
     Set(Part),
 }
 
-/// What fits what was typed, the best first; before that, what was used most.
+/// Returns the items that match the query, ordered by match quality and then by use count.
 pub(super) fn found<'a>(scene: Scene<'a>, names: &Names, typed: &str) -> Vec<Thing<'a>> {
     let typed = fold(typed);
     let mut all = people(scene, names, typed.is_empty());
@@ -53,7 +53,7 @@ pub(super) fn found<'a>(scene: Scene<'a>, names: &Names, typed: &str) -> Vec<Thi
         .into_iter()
         .filter_map(|thing| {
             let by_name = fit(&fold(&thing.words), &typed);
-            // What is found by another word stands behind what is called so.
+            // Keyword matches rank below label matches.
             let by_other = || fit(&fold(&thing.also), &typed).map(|_| Fit::Inside);
             Some((by_name.or_else(by_other)?, thing))
         })

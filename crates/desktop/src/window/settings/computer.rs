@@ -1,4 +1,4 @@
-//! How the window looks and behaves on this computer.
+//! Settings for the app's appearance and behaviour on this host.
 
 use eframe::egui::Ui;
 
@@ -31,7 +31,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// Changes something that the person likes.
+/// Applies a change to the UI preferences.
 fn like(desk: &mut Desk<'_, '_>, part: Part, change: impl FnOnce(&mut Prefs)) {
     let mut prefs = desk.scene.state.prefs.clone();
     change(&mut prefs);
@@ -67,7 +67,7 @@ fn size(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let same = |scale: &f32| (scale - now).abs() < 0.01;
     let mut scales = SCALES.to_vec();
     if !scales.iter().any(same) {
-        // By keys there are more.
+        // Keyboard zoom can produce values that are not in the list.
         scales.push(now);
         scales.sort_by(f32::total_cmp);
     }
@@ -121,7 +121,7 @@ fn notifications(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
 }
 
 fn autostart(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
-    // Some systems have no way to it.
+    // Some systems do not support autostart.
     let Some(mut on) = desk.scene.state.autostart else { return };
     if on_off(ui, &desk.scene.words.say(Part::Autostart.title()), "", &mut on) {
         desk.change(Part::Autostart, Action::Machine(Machine::Autostart(on)));

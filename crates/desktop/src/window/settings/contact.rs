@@ -1,4 +1,4 @@
-//! The contact page: who a contact is, how messages reach them, and what can be changed.
+//! The contact page: a contact's details, how messages reach them, and the available actions.
 
 use eframe::egui::{Sense, Ui, vec2};
 
@@ -40,7 +40,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
     let mut toggled = false;
     group(ui, "", |ui| toggled = on_off(ui, &say("contact-mute"), "", &mut muted));
     let relays = scene.state.relays_of(&person.id);
-    // A node of an earlier release gives only their number.
+    // Older nodes report only the number of relays.
     if relays.len() == person.relays {
         group(ui, &say("settings-relays"), |ui| {
             for relay in relays {
@@ -67,7 +67,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>, person: &Person) {
     }
 }
 
-/// The avatar, the name and the presence line.
+/// Renders the avatar, the name and the presence line.
 fn heading(ui: &mut Ui, scene: Scene<'_>, person: &Person) {
     let (t, side) = (theme::of(ui), Side::of(ui));
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 96.0), Sense::hover());

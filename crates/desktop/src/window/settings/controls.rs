@@ -1,5 +1,4 @@
-//! Controls of the settings: a choice of a few, a list to choose from, a field that says
-//! what is wrong.
+//! Settings controls: a segmented choice, a drop-down, and a text field with validation errors.
 
 use eframe::egui::{Rect, Sense, Ui, UiBuilder, vec2};
 
@@ -9,21 +8,21 @@ use crate::look::icons::{Icon, icon};
 use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Field, Kind, Lead, entered, menu_row, row};
 
-/// Words need at least this much beside a control.
+/// Minimum width of the label next to a control.
 const WORDS_MIN: f32 = 160.0;
-/// The width of the button of a list.
+/// Width of a drop-down button.
 const LIST: f32 = 176.0;
-/// Below this width a list stands under its words.
+/// Below this width a drop-down goes under its label.
 const BESIDE_MIN: f32 = 400.0;
 
-/// What is wrong, inside a group.
+/// Renders an error inside a group.
 pub(super) fn fault(ui: &mut Ui, line: &str) {
     inside(ui, |ui| {
         widgets::label(ui, Type::Small, theme::of(ui).bad, line);
     });
 }
 
-/// Content of a group that is no row: with its margins.
+/// Renders non-row content inside a group, with margins.
 pub(super) fn inside(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
     let all = ui.available_rect_before_wrap();
     let place = Rect::from_min_max(all.min + vec2(16.0, 0.0), all.max - vec2(16.0, 0.0));
@@ -32,7 +31,7 @@ pub(super) fn inside(ui: &mut Ui, content: impl FnOnce(&mut Ui)) {
     ui.add_space(12.0);
 }
 
-/// One of a few, side by side where there is room and as a list where there is none.
+/// Renders a segmented control if there is room, otherwise a drop-down. Returns the new choice.
 pub(super) fn few(
     ui: &mut Ui,
     desk: &mut Desk<'_, '_>,
@@ -55,7 +54,7 @@ pub(super) fn few(
         .filter(|now| *now != chosen)
 }
 
-/// One of many, in a list that opens.
+/// Renders a drop-down. Returns the new choice.
 pub(super) fn list(
     ui: &mut Ui,
     desk: &mut Desk<'_, '_>,
@@ -103,7 +102,7 @@ pub(super) fn list(
     picked.filter(|now| *now != chosen)
 }
 
-/// Something at the end of a row, in the middle of its height.
+/// Renders content at the end of a row, vertically centred.
 pub(super) fn at_end<R>(
     ui: &mut Ui,
     row: Rect,
@@ -116,7 +115,7 @@ pub(super) fn at_end<R>(
     content(&mut ui.new_child(place))
 }
 
-/// A row with a button. True when it was clicked.
+/// Renders a row with a button. Returns true if it was clicked.
 pub(super) fn button_row(ui: &mut Ui, name: &str, means: &str, does: &str) -> bool {
     let ink = theme::of(ui).text;
     let wide = widgets::galley(ui, Type::Strong, ink, does, 200.0, 1).size().x + 32.0;
@@ -124,21 +123,20 @@ pub(super) fn button_row(ui: &mut Ui, name: &str, means: &str, does: &str) -> bo
     at_end(ui, place, wide, |ui| widgets::button(ui, Kind::Quiet, None, does, Some(wide)).clicked())
 }
 
-/// What a field with a button says.
+/// The labels of a field with a button.
 pub(super) struct Says<'a> {
-    /// Its name.
+    /// The field's accessible name.
     pub(super) name: &'a str,
-    /// What stands in it while it is empty.
+    /// The placeholder.
     pub(super) hint: &'a str,
-    /// What the button does.
+    /// The button's label.
     pub(super) does: &'a str,
-    /// It has just opened, for somebody who wants to type.
+    /// True if the field has just opened and should take the focus.
     pub(super) fresh: bool,
 }
 
-/// A field with a button behind it, and what is wrong below. True when what stands in it
-/// is to hold. `ready` judges that as it reads now: a last letter and Enter may come in
-/// one frame.
+/// Renders a field with a submit button and any error below. Returns true if it was submitted.
+/// `ready` validates the current text, because a last letter and Enter may arrive in one frame.
 pub(super) fn field(
     ui: &mut Ui,
     text: &mut String,
@@ -169,7 +167,7 @@ pub(super) fn field(
     clicked || (ready && entered(ui, &response))
 }
 
-/// Whether anything was typed.
+/// True if the text is not blank.
 pub(super) fn is_there(text: &str) -> bool {
     !text.trim().is_empty()
 }

@@ -1,4 +1,4 @@
-//! What others made, and under which licence.
+//! The credits page: third-party works and their licences.
 
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -12,17 +12,17 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, group, row_button};
 use crate::state::{Action, Machine};
 
-/// The licences of torTalk itself: whoever has it chooses one.
+/// torTalk's own licences, either of which the user may choose.
 const OWN: [(&str, &str); 2] = [
     ("MIT", include_str!("../../../../../LICENSE-MIT")),
     ("Apache-2.0", include_str!("../../../../../LICENSE-APACHE")),
 ];
 
-/// The notices and licences of the libraries, as seen from the folder of the program: in the
-/// archive, and where the package for Debian puts them.
+/// Paths of the libraries' notices and licences, relative to the executable's directory: in the
+/// release archive and in the Debian package.
 const LIBRARIES: [&str; 2] = ["LICENSES-OF-LIBRARIES", "../share/doc/tortalk/copyright"];
 
-/// The one that is there, which does not move while the program runs. Whoever built it has the
+/// The notices file that exists, looked up once. A build from source has none, but comes with the
 /// libraries themselves.
 static NOTICES: LazyLock<Option<PathBuf>> =
     LazyLock::new(|| std::env::current_exe().ok().and_then(|program| libraries(&program)));
@@ -58,7 +58,7 @@ fn libraries(program: &Path) -> Option<PathBuf> {
     LIBRARIES.iter().find_map(|file| folder.join(file).canonicalize().ok())
 }
 
-/// A work, whose licence opens below it.
+/// Renders a work as a row that expands to its licence.
 fn one(ui: &mut Ui, what: &str, means: &str, text: &str) {
     let open = Id::unique(("tortalk licence", what));
     let mut is_open = ui.data(|data| data.get_temp(open).unwrap_or(false));

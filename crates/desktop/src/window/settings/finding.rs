@@ -1,4 +1,4 @@
-//! What `doctor` has found, in the words of the person.
+//! Localised presentation of the findings of `doctor`.
 
 use eframe::egui::{Color32, Sense, Ui, vec2};
 
@@ -10,7 +10,7 @@ use crate::state::{Finding, Verdict};
 use crate::window::finding_text::translated;
 use crate::words::{Words, sentence};
 
-/// One thing that was looked at, and how it is.
+/// Renders one finding with its verdict.
 pub(super) fn row(ui: &mut Ui, words: &Words, finding: &Finding) {
     let t = theme::of(ui);
     let (glyph, ink) = sign(t, finding.verdict);

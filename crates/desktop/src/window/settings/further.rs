@@ -1,4 +1,4 @@
-//! Who is not on this network: relays, and why nobody is seen.
+//! Connectivity settings: relays, and links to the Safety and diagnostics pages.
 
 use eframe::egui::Ui;
 use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState};
@@ -15,13 +15,13 @@ use crate::state::{Action, Page};
 use crate::window::relay_status;
 use crate::window::safety::Shown;
 
-/// A relay that is being added.
+/// The form for adding a relay.
 #[derive(Default)]
 pub(super) struct Form {
     url: String,
-    /// Others may listen on the way to it.
+    /// Allows an unencrypted connection.
     insecure: bool,
-    /// How many there were when it was sent off.
+    /// The number of relays when the form was submitted.
     sent: Option<usize>,
 }
 
@@ -74,7 +74,7 @@ fn relays(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     }
 }
 
-/// A relay of the settings, with how it stands with it.
+/// Renders a configured relay with its status.
 fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, relay: &RelaySetting, line: Option<&RelayLine>) {
     let t = theme::of(ui);
     let (how, glyph) =
@@ -97,7 +97,7 @@ fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, relay: &RelaySetting, line: Option<
     }
 }
 
-/// The field for one more relay.
+/// Renders the form for adding a relay.
 fn add(ui: &mut Ui, desk: &mut Desk<'_, '_>, relays: &[RelaySetting]) {
     let say = |id| desk.scene.words.say(id);
     let mut form = std::mem::take(&mut desk.memory.relay);
@@ -116,7 +116,7 @@ fn add(ui: &mut Ui, desk: &mut Desk<'_, '_>, relays: &[RelaySetting]) {
     if form.url != before {
         desk.memory.mistake = None;
     }
-    // Only an address without TLS can need it.
+    // Only a URL without TLS needs this switch.
     let url = form.url.trim().parse::<RelayUrl>();
     let plain = url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_inside());
     if plain || form.insecure {

@@ -1,4 +1,4 @@
-//! What few people need: port, interfaces, addresses; where everything lies; the version.
+//! Advanced settings (port, interfaces, peer addresses), the profile directory and the version.
 
 use std::path::PathBuf;
 
@@ -16,7 +16,7 @@ use crate::look::widgets::{self, group, on_off, row, row_button};
 use crate::say;
 use crate::state::{Action, Machine, Page};
 
-/// The lowest port that a program may take without being the system.
+/// The lowest unprivileged port.
 const PORT_MIN: u16 = 1024;
 
 pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
@@ -56,7 +56,7 @@ fn port(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     let now = desk.scene.state.status.as_ref().map_or(0, |status| u64::from(status.port));
     let means = match now {
         0 => words.say("settings-port-none").into_owned(),
-        // A number with commas in it is no port.
+        // Pass a string, so that the port gets no digit separators.
         port => say!(words, "settings-port-means", port = &port.to_string()),
     };
     row(ui, &words.say(Part::Port.title()), &means, 0.0);
@@ -80,7 +80,7 @@ fn port(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     }
 }
 
-/// The port that was typed, as the settings take it; `null` for any.
+/// Parses the typed port into a setting value; `null` means any port.
 fn wanted(typed: &str) -> Option<Value> {
     if typed.trim().is_empty() {
         return Some(Value::Null);
@@ -88,7 +88,7 @@ fn wanted(typed: &str) -> Option<Value> {
     typed.trim().parse::<u16>().ok().filter(|port| *port >= PORT_MIN).map(Value::from)
 }
 
-/// All that are fit, or those that are named.
+/// Renders the choice between all suitable interfaces and a named set.
 fn interfaces(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     const KEY: &str = "network.interfaces";
     let words = desk.scene.words;
@@ -117,7 +117,7 @@ fn interfaces(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     }
 }
 
-/// Addresses of people who are not found by themselves.
+/// Renders the addresses of peers that discovery does not find.
 fn peers(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
     const KEY: &str = "network.peers";
     let words = desk.scene.words;
@@ -133,7 +133,7 @@ fn peers(ui: &mut Ui, desk: &mut Desk<'_, '_>, settings: &SettingsLine) {
             desk.change(Part::Peers, Action::Set(KEY, Value::from(now)));
         }
     }
-    // It stands above as soon as it holds.
+    // Clear the field once the address appears in the list above.
     let typed = desk.typed(Part::Peers).filter(|typed| !settings.peers.contains(typed));
     let mut typed = typed.unwrap_or_default();
     let wrong = desk.wrong(Part::Peers);

@@ -1,4 +1,4 @@
-//! "Why do I see nobody?": the answer first, then what to do, then all that was looked at.
+//! The network diagnostics page: the main finding first, then its remedy, then all other checks.
 
 use eframe::egui::{Ui, vec2};
 use tortalk_node::control::protocol::{RelayState, Visible};
@@ -12,14 +12,14 @@ use crate::state::{Action, Dialog, Finding, Page, State, Verdict};
 use crate::window::finding_text;
 use crate::window::safety::trust;
 
-/// What the page remembers between frames.
+/// The page's state between frames.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// How everything was when it was last looked at.
+    /// The network state at the last check.
     seen: Option<Seen>,
 }
 
-/// What makes a new look worth its while when it changes.
+/// The parts of the state whose change triggers a new check.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Seen {
     here: usize,
@@ -41,12 +41,12 @@ impl Seen {
     }
 }
 
-/// Everybody who is linked.
+/// Returns the number of linked peers.
 fn here(state: &State) -> usize {
     state.people.values().filter(|person| person.here).count() + state.nearby.len()
 }
 
-/// Asks for another look when something has changed since the last one.
+/// Reruns the checks if the network state has changed since the last run.
 pub(super) fn look_again(desk: &mut Desk<'_, '_>) {
     let state = desk.scene.state;
     let now = Seen::of(state);
@@ -74,7 +74,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     around(ui, desk);
 }
 
-/// The most important thing, and what to do about it.
+/// Renders the most important finding and its remedy.
 fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
     let t = theme::of(ui);
     let state = desk.scene.state;
@@ -140,7 +140,7 @@ fn answer(ui: &mut Ui, desk: &mut Desk<'_, '_>, first: Option<&Finding>) {
     ui.add_space(32.0);
 }
 
-/// Who is linked, how it stands with relays, what is carried.
+/// Renders the linked peers, the relay status and the carried messages.
 fn around(ui: &mut Ui, desk: &Desk<'_, '_>) {
     let state = desk.scene.state;
     let words = desk.scene.words;

@@ -1,4 +1,4 @@
-//! The frame of a page: its header, and a column that scrolls.
+//! The page frame: a header and a scrollable column.
 
 use eframe::egui::{Color32, Rect, ScrollArea, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
 
@@ -9,13 +9,13 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{self, Anchor, Kind};
 use crate::state::{About, Action};
 
-/// The widest that a column gets.
+/// Maximum width of the column.
 const COLUMN: f32 = 560.0;
 const HEAD: f32 = 64.0;
-/// An answer of more letters is no title any more.
+/// A longer summary is set as a heading instead of a title.
 const TITLE_MAX: usize = 56;
 
-/// Paints a page with its title and the way back.
+/// Renders a page with its title and back button.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -57,7 +57,7 @@ pub(super) fn show(
     });
 }
 
-/// The answer to the question of a page, and what to do.
+/// Renders a page's summary and advice.
 pub(super) fn answer(ui: &mut Ui, ink: Color32, glyph: Icon, title: &str, more: &str) {
     let t = theme::of(ui);
     let (place, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
@@ -74,8 +74,7 @@ pub(super) fn answer(ui: &mut Ui, ink: Color32, glyph: Icon, title: &str, more: 
     ui.add_space(16.0);
 }
 
-/// Says that something holds from the next start on, with the button for it, and returns
-/// the rest of the place.
+/// Renders a bar with a restart button if a change needs a restart. Returns the remaining area.
 pub(super) fn restart(ui: &mut Ui, rect: Rect, desk: &mut Desk<'_, '_>) -> Rect {
     let state = desk.scene.state;
     if !state.settings.as_ref().is_some_and(|settings| settings.restart) {
@@ -107,7 +106,7 @@ pub(super) fn restart(ui: &mut Ui, rect: Rect, desk: &mut Desk<'_, '_>) -> Rect 
     rect.with_min_y(bar.bottom())
 }
 
-/// What is wrong with nothing in particular.
+/// Renders a page error that belongs to no particular setting.
 pub(super) fn notice(ui: &mut Ui, desk: &Desk<'_, '_>) {
     let notice = desk.scene.state.notice.as_ref();
     let lost = notice.filter(|notice| notice.about == About::Page && desk.memory.changed.is_none());

@@ -1,62 +1,62 @@
-//! The single settings, by which they are found and told apart.
+//! Identifiers for the individual settings, used for search and to locate errors.
 
 /// A setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Part {
-    /// The own name.
+    /// The user's display name.
     Name,
-    /// Who may see me.
+    /// The user's visibility.
     Visible,
-    /// Carrying for others.
+    /// Store-and-forward for others.
     Carry,
-    /// Telling that something was read.
+    /// Read receipts.
     ReadReceipts,
-    /// Who is blocked.
+    /// Blocked contacts.
     Blocked,
-    /// Light or dark.
+    /// The colour theme.
     Theme,
-    /// Whether things move on their way.
+    /// Animations.
     Animations,
-    /// The size of everything.
+    /// The zoom factor.
     Size,
     /// The language.
     Language,
     /// The 12-hour or 24-hour clock.
     Clock,
-    /// What notifications show.
+    /// The level of detail in notifications.
     Notifications,
-    /// Starting with the computer.
+    /// Starting at login.
     Autostart,
-    /// Running on without a window.
+    /// Running in the background.
     Background,
     /// The passphrase.
     Passphrase,
     /// The recovery code.
     Recovery,
-    /// Somebody else has the key.
+    /// Replacing a stolen key.
     Stolen,
-    /// Another device is lost.
+    /// Succeeding a lost device.
     Lost,
     /// Relays.
     Relays,
-    /// Ways into Tor, on the page about Safety.
+    /// Tor bridges, on the Safety page.
     Bridges,
-    /// Everything that few people need.
+    /// The advanced section.
     More,
     /// The port.
     Port,
     /// The interfaces.
     Interfaces,
-    /// Addresses of people.
+    /// Static peer addresses.
     Peers,
-    /// Telling strangers that their hello came.
+    /// Receipts for contact requests.
     RequestReceipts,
-    /// Where the profile is.
+    /// The profile directory.
     Folder,
 }
 
 impl Part {
-    /// Those that can be looked for.
+    /// All searchable settings.
     pub const ALL: &'static [Self] = &[
         Self::Name,
         Self::Visible,
@@ -83,7 +83,7 @@ impl Part {
         Self::Folder,
     ];
 
-    /// The id of its name.
+    /// Returns the message id of its title.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Name => "settings-name",
@@ -114,7 +114,7 @@ impl Part {
         }
     }
 
-    /// The id of other words by which it is found.
+    /// Returns the message id of its search keywords.
     pub const fn also(self) -> Option<&'static str> {
         Some(match self {
             Self::Visible => "settings-visible-also",
@@ -129,7 +129,7 @@ impl Part {
         })
     }
 
-    /// What has to be unfolded for it.
+    /// Returns the section that must be expanded to show it.
     pub(super) fn within(self) -> Option<Self> {
         match self {
             Self::Port | Self::Interfaces | Self::Peers | Self::RequestReceipts => Some(Self::More),
@@ -138,7 +138,7 @@ impl Part {
         }
     }
 
-    /// Whether what is wrong stands below it; else it stands at its field.
+    /// True if errors are shown below the setting rather than at its field.
     pub(super) const fn says_what_is_wrong(self) -> bool {
         !matches!(
             self,

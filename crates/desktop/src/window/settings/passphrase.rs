@@ -18,13 +18,13 @@ pub(super) struct Form {
     old: Zeroizing<String>,
     new: Zeroizing<String>,
     again: Zeroizing<String>,
-    /// The letters are shown.
+    /// True if the passphrases are shown in plain text.
     shown: bool,
-    /// It is about removing the passphrase.
+    /// True if the form removes the passphrase.
     removes: bool,
-    /// Its first field has had the keyboard.
+    /// True once the first field has had the focus.
     begun: bool,
-    /// It was sent off.
+    /// True once the form was submitted.
     sent: bool,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let busy = state.passphrase.is_changing;
     let wrong = desk.wrong(Part::Passphrase);
     if form.sent && !busy && wrong.is_none() {
-        // It is done.
+        // The change succeeded: close the form.
         return;
     }
     let mut done = false;
@@ -67,7 +67,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     desk.memory.passphrase = Some(form);
 }
 
-/// The row that locks the app, where that is possible.
+/// Renders the row that locks the app, if locking is possible.
 pub(super) fn lock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let say = |id| desk.scene.words.say(id);
     if desk.scene.state.can_lock()
@@ -82,7 +82,7 @@ pub(super) fn lock(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     }
 }
 
-/// The fields; true when the form is to be sent.
+/// Renders the fields. Returns true if the form was submitted.
 fn fill_in(
     ui: &mut Ui,
     desk: &Desk<'_, '_>,

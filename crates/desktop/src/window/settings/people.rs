@@ -1,4 +1,4 @@
-//! Oneself, and what others may know and ask.
+//! The user's profile and privacy settings.
 
 use eframe::egui::{Sense, Ui, vec2};
 use serde_json::Value;
@@ -14,7 +14,7 @@ use crate::look::widgets::{self, Anchor, Face, group, on_off, row_button};
 use crate::say;
 use crate::state::{Action, PersonId};
 
-/// Who may see one, in the order in which they are shown.
+/// The visibility options, in display order.
 const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::Nobody];
 
 pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
@@ -48,7 +48,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// A setting of the node that is on or off.
+/// Renders a boolean node setting.
 pub(super) fn switch(
     ui: &mut Ui,
     desk: &mut Desk<'_, '_>,
@@ -65,7 +65,7 @@ pub(super) fn switch(
     });
 }
 
-/// The own face and name, which can be changed.
+/// Renders the user's avatar and editable name.
 fn me(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let t = theme::of(ui);
     let side = Side::of(ui);
@@ -88,7 +88,7 @@ fn me(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
         desk.memory.typed = (!editing).then(|| (Part::Name, me.name.clone()));
     }
     let Some(mut typed) = desk.typed(Part::Name) else { return };
-    // The node would refuse it, and says the same later.
+    // Validate early: the node would reject the name for the same reason.
     let bad = name::check(&typed).err().map(|error| match error {
         NameError::TooLong(_) => "settings-name-long",
         _ => "settings-name-letters",
@@ -125,7 +125,7 @@ fn blocked(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let unblock = desk.scene.words.say("settings-unblock");
     for person in all {
         let id: &PersonId = &person.id;
-        // Two people of one name differ in their digits.
+        // The digits distinguish contacts with the same name.
         let digits = id.as_str().get(..8).unwrap_or_default();
         ui.push_id(id, |ui| {
             if button_row(ui, &person.name, digits, &unblock) {

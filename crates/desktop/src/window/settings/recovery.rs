@@ -1,4 +1,4 @@
-//! For the day on which a computer is lost or stolen: the recovery code, and what to do then.
+//! Recovery settings: the recovery code, and the forms for a lost device or stolen key.
 
 use eframe::egui::{Align, Ui};
 use tortalk_node::invite::Invite;
@@ -13,20 +13,20 @@ use crate::say;
 use crate::state::{Action, Recover, Secret};
 use crate::words::Words;
 
-/// What is typed from a sheet, while the form is open.
+/// Input copied from a recovery sheet, while the form is open.
 #[derive(Default)]
 pub(super) struct Form {
     address: String,
     code: Zeroizing<String>,
-    /// Its first field has had the keyboard.
+    /// True once the first field has had the focus.
     begun: bool,
-    /// It was sent off.
+    /// True once the form was submitted.
     sent: bool,
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let state = desk.scene.state;
-    // A node of an earlier version says nothing of it.
+    // Older nodes do not report this.
     let Some(has_one) = state.status.as_ref().and_then(|status| status.recovery) else { return };
     let words = desk.scene.words;
     group(ui, &words.say("settings-recovery-title"), |ui| {
@@ -48,7 +48,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// The row that says whether there is a code, and makes one.
+/// Renders the row that shows whether a recovery code exists and creates one.
 fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, has_one: bool) {
     let (state, words) = (desk.scene.state, desk.scene.words);
     let (means, does) = if has_one {
@@ -82,7 +82,7 @@ fn own(ui: &mut Ui, desk: &mut Desk<'_, '_>, has_one: bool) {
     }
 }
 
-/// A row that opens into what is to be typed from a sheet.
+/// Renders a row that expands to a form for the data on a recovery sheet.
 fn form(ui: &mut Ui, desk: &mut Desk<'_, '_>, part: Part) {
     let (state, words) = (desk.scene.state, desk.scene.words);
     let means = if part == Part::Lost { "settings-lost-means" } else { "settings-stolen-means" };
@@ -94,7 +94,7 @@ fn form(ui: &mut Ui, desk: &mut Desk<'_, '_>, part: Part) {
     let Some((_, mut form)) = desk.memory.recovery.take_if(|(of, _)| *of == part) else { return };
     let busy = state.recovery.busy;
     if form.sent && !busy && desk.wrong(part).is_none() {
-        // It is done.
+        // The operation succeeded: close the form.
         return;
     }
     let mut done = false;
@@ -115,7 +115,7 @@ fn form(ui: &mut Ui, desk: &mut Desk<'_, '_>, part: Part) {
     desk.memory.recovery = Some((part, form));
 }
 
-/// The fields; true when the form is to be sent.
+/// Renders the fields. Returns true if the form was submitted.
 fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
     let t = theme::of(ui);
     let (text, does) = match part {
@@ -144,14 +144,14 @@ fn fill_in(ui: &mut Ui, words: &Words, part: Part, form: &mut Form) -> bool {
     let wrong = read.as_ref().err().and_then(|error| wrong(words, error));
     let name = words.say("settings-recovery-code");
     field(ui, Field::new(&mut form.code, &name).secret().error(wrong.as_deref()));
-    // A last letter and Enter may come in one frame.
+    // A last letter and Enter may arrive in one frame.
     ready &= Code::parse(&form.code).is_ok();
     let button = |ui: &mut Ui| widgets::button(ui, Kind::Main, None, &words.say(does), None);
     let clicked = ui.add_enabled_ui(ready, button).inner.clicked();
     clicked || (enter && ready)
 }
 
-/// What is wrong with a code, once all of it is there.
+/// Returns the error text for a code, once it has its full length.
 fn wrong(words: &Words, error: &CodeError) -> Option<String> {
     match error {
         CodeError::Length(_) => None,

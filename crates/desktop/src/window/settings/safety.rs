@@ -1,5 +1,5 @@
-//! How it stands with Safety: whether it holds, what Tor does, which way each connection
-//! goes, and which networks are trusted.
+//! The Safety page: its status, Tor's status, the route of each connection and the trusted
+//! networks.
 
 use std::net::SocketAddr;
 
@@ -62,12 +62,13 @@ fn buttons(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// What Tor does, or why it does not work, and what went wrong last.
+/// Renders Tor's status or the reason for its failure, and the last error.
 fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
     let words = desk.scene.words;
     let safety = &desk.scene.state.safety;
     let percent = u64::from(safety.tor.percent.unwrap_or(0));
-    // With Safety on that stands above; off, a relay of one's own may need Tor.
+    // With Safety on, the heading shows the failure. With it off, one of the user's relays may
+    // still need Tor.
     let is_above = matches!(desk.scene.state.stand(), Stand::CutOff(_));
     let trouble = doctor::tor_trouble(&safety.tor).filter(|_| !is_above);
     let does = match (trouble, safety.tor.state, safety.tor.which) {
@@ -87,7 +88,7 @@ fn tor(ui: &mut Ui, desk: &Desk<'_, '_>) {
         (_, TorState::Working, _) => words.say("settings-tor-private").into_owned(),
         _ => words.say("settings-tor-fails").into_owned(),
     };
-    // A name, in every language.
+    // A proper name, so it is not translated.
     row(ui, "Tor", &does, 0.0);
     let service = match safety.onion_service {
         _ if safety.tor.state != TorState::Working => None,
@@ -119,7 +120,7 @@ fn way(desk: &Desk<'_, '_>, line: &WayLine) -> String {
     }
 }
 
-/// The networks, each to be trusted or not.
+/// Renders a trust switch for each network.
 fn networks(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     let words = desk.scene.words;
     let networks = &desk.scene.state.safety.networks;
@@ -141,7 +142,7 @@ fn networks(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     });
 }
 
-/// Ways into Tor for networks that block it.
+/// Renders the bridges, for networks that block Tor.
 fn bridges(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     const KEY: &str = "tor.bridges";
     let words = desk.scene.words;
@@ -187,13 +188,13 @@ fn bridges(ui: &mut Ui, desk: &mut Desk<'_, '_>) {
     }
 }
 
-/// A list for the settings, which have none that is empty.
+/// Converts a list to a setting value. An empty list becomes `null`.
 fn value(list: Vec<String>) -> Value {
     if list.is_empty() { Value::Null } else { Value::from(list) }
 }
 
-/// The bridges in a text that was pasted, where several came as one line. Each has an address,
-/// in front of which stands what it speaks, if anything.
+/// Splits pasted text into bridge lines, even if several were joined into one line. Each has an
+/// address, optionally preceded by its transport name.
 fn lines(text: &str) -> Vec<String> {
     let parts: Vec<&str> =
         text.split_whitespace().filter(|part| !part.eq_ignore_ascii_case("bridge")).collect();

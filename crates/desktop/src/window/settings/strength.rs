@@ -1,26 +1,27 @@
-//! How hard a passphrase is to guess, roughly.
+//! A rough estimate of passphrase strength.
 
-/// How hard it is.
+/// The strength of a passphrase.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Strength {
-    /// A computer finds it within days.
+    /// Can be brute-forced within days.
     Weak,
-    /// It takes much effort.
+    /// Takes substantial effort to brute-force.
     Fair,
-    /// Nobody finds it by trying.
+    /// Infeasible to brute-force.
     Strong,
 }
 
-/// What one letter adds in a text of people's words, and where kinds of letters are mixed.
+/// Bits of entropy per character, by number of character classes: natural language first, then
+/// mixed classes.
 const BITS: [f32; 4] = [2.6, 2.6, 4.0, 5.0];
 
-/// Judges a passphrase by its length and variety. It is no proof: a sentence out of a book
-/// looks strong, too.
+/// Rates a passphrase by length and variety. This is only a heuristic: a sentence from a book also
+/// rates as strong.
 pub(super) fn of(passphrase: &str) -> Strength {
     let letters: Vec<char> = passphrase.chars().collect();
     let step = |pair: &[char]| i64::from(u32::from(pair[1])) - i64::from(u32::from(pair[0]));
     let steps: Vec<i64> = letters.windows(2).map(step).collect();
-    // "aaaa", "1234" and "4321" say no more than their beginning.
+    // Runs such as "aaaa", "1234" and "4321" add no entropy after their start.
     let goes_on = |pair: &&[i64]| pair[0] == pair[1] && pair[0].abs() <= 1;
     let told = letters.len() - steps.windows(2).filter(goes_on).count();
     let kinds: [fn(char) -> bool; 4] =
@@ -31,7 +32,7 @@ pub(super) fn of(passphrase: &str) -> Strength {
     let mut different = letters;
     different.sort_unstable();
     different.dedup();
-    // A word that is repeated has few letters.
+    // A repeated word has few distinct characters.
     let told = told.min(different.len() * 3);
     #[expect(clippy::cast_precision_loss, reason = "a passphrase is short")]
     let bits = told as f32 * BITS[kinds.clamp(1, 4) - 1];

@@ -1,4 +1,4 @@
-//! What stands in the list, from the top down, and how high it is.
+//! The sidebar's entries, in order, and their heights.
 
 use eframe::egui::Ui;
 use tortalk_node::control::protocol::{MessageLine, RequestedLine, Visible};
@@ -10,31 +10,31 @@ use crate::look::widgets;
 use crate::state::{Action, Dialog, Near, Page, Person, PersonId};
 use crate::window::safety::trust;
 
-/// People who ask that are shown before somebody wants to see all: a crowd of strangers
-/// does not push friends out of view.
+/// Number of contact requests shown while collapsed, so that many strangers cannot push contacts
+/// out of view.
 const ASKING: usize = 2;
-/// People that a search shows; who looks for more types on.
+/// Maximum number of people in search results. Typing more narrows them.
 const FOUND: usize = 50;
 
-/// A part of the list.
+/// An entry in the sidebar.
 pub(super) enum Entry<'a> {
-    /// Somebody who asks to be a contact.
+    /// A contact request.
     Asks(&'a RequestedLine),
-    /// So many more ask.
+    /// The number of further, collapsed requests.
     More(usize),
     /// A conversation.
     Chat(&'a Person),
-    /// Somebody nearby.
+    /// A nearby peer.
     Near(&'a Near),
-    /// A message that was found.
+    /// A message in the search results.
     Hit(&'a MessageLine),
-    /// Above what belongs together: its text's id.
+    /// A section heading, by message id.
     Heading(&'static str),
-    /// What is so: its text's id, and the height of the words.
+    /// An informational text: its message id and height.
     Quiet(&'static str, f32),
-    /// A line that leads somewhere: its text's id, and what a click does.
+    /// A link: its message id and action.
     Leads(&'static str, Action),
-    /// Some room.
+    /// A spacer.
     Gap,
 }
 
@@ -51,7 +51,7 @@ impl Entry<'_> {
         }
     }
 
-    /// What tells it from the others, so that the keyboard stays with a person who moves.
+    /// Returns a stable key, so that the focus follows a row that moves.
     pub(super) fn key(&self) -> (u8, &str) {
         match self {
             Self::Asks(line) => (0, &line.identity),
@@ -66,7 +66,7 @@ impl Entry<'_> {
     }
 }
 
-/// Everything in the list with its distance from the top.
+/// Returns all entries with their offsets from the top.
 pub(super) fn all<'a>(
     ui: &Ui,
     width: f32,
@@ -101,7 +101,7 @@ fn people<'a>(
 ) -> Vec<Entry<'a>> {
     let state = scene.state;
     let mut all = Vec::with_capacity(state.people.len() + 16);
-    // Who asked last stands first.
+    // Newest request first.
     let fold_more = !memory.all_who_ask && state.requests.len() > ASKING + 1;
     let shown = if fold_more { ASKING } else { state.requests.len() };
     all.extend(state.requests.iter().rev().take(shown).map(Entry::Asks));
@@ -116,7 +116,7 @@ fn people<'a>(
     all.push(Entry::Heading("side-nearby"));
     let hidden =
         state.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody);
-    // Who asks stands above already.
+    // Peers with a pending request are already listed above.
     let asks = |near: &&Near| state.requests.iter().any(|one| one.identity == near.id.as_str());
     let mut near: Vec<&Near> = state.nearby.values().filter(|near| !asks(near)).collect();
     if !near.is_empty() {
@@ -129,7 +129,7 @@ fn people<'a>(
     } else {
         let id = if alone { "side-looking" } else { "side-nobody-near" };
         all.extend([quiet(id), Entry::Leads("side-why-nobody", Action::Go(Page::Network))]);
-        // In a wide window the page beside the list offers it.
+        // In a wide window, the page next to the sidebar offers this.
         if alone && scene.narrow {
             all.push(Entry::Leads("side-add", Action::Ask(Dialog::Add)));
         }
@@ -170,7 +170,7 @@ fn found<'a>(
     all
 }
 
-/// What Enter in the search leads to: the best of what was found.
+/// Returns the action for Enter in the search field: opening the best result.
 pub(super) fn first(scene: Scene<'_>, memory: &Memory) -> Option<Action> {
     let typed = fold(&memory.typed);
     if typed.is_empty() {
@@ -180,7 +180,7 @@ pub(super) fn first(scene: Scene<'_>, memory: &Memory) -> Option<Action> {
     found(scene, memory, &typed, &nothing).iter().find_map(chosen)
 }
 
-/// What a click on an entry does.
+/// Returns the action for a click on an entry.
 pub(super) fn chosen(entry: &Entry<'_>) -> Option<Action> {
     Some(match entry {
         Entry::Asks(line) => Action::Go(Page::Request(PersonId::new(&line.identity))),

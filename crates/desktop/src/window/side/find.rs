@@ -1,16 +1,16 @@
-//! Finding people by what is typed: in parts, in any order, without accents; and
-//! where the words of a search stand in a message.
+//! Search helpers: matches names by fragments, in any order and ignoring accents, and locates
+//! search terms in a message.
 
 use std::ops::Range;
 
 use tortalk_node::textnorm::{composed, is_unspaced, letters};
 use unicode_segmentation::UnicodeSegmentation as _;
 
-/// Letters before the first word that was found; more are left out.
+/// Characters of context kept before the first match.
 const LEAD: usize = 24;
 
-/// A text as it is compared: small letters without accents, one space between words,
-/// nothing that cannot be seen.
+/// Normalises text for comparison: lower case, no accents, single spaces and no invisible
+/// characters.
 pub fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for word in text.split_whitespace() {
@@ -32,18 +32,18 @@ pub fn fold(text: &str) -> String {
     folded
 }
 
-/// How well something fits what was typed; less is better.
+/// The quality of a match; lower is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fit {
-    /// It begins so.
+    /// The name starts with the query.
     Begins,
-    /// Each part begins a word of it.
+    /// Each query term starts a word of the name.
     Words,
-    /// Each part is somewhere in it.
+    /// Each query term occurs somewhere in the name.
     Inside,
 }
 
-/// Whether `name` fits; both are folded.
+/// Matches `name` against the query. Both must be folded.
 pub fn fit(name: &str, typed: &str) -> Option<Fit> {
     if name.starts_with(typed) {
         return Some(Fit::Begins);
@@ -62,23 +62,23 @@ pub fn fit(name: &str, typed: &str) -> Option<Fit> {
     Some(worst)
 }
 
-/// A part of a message around what was found in it.
+/// An excerpt of a message around a search match.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Excerpt {
-    /// The part, in one line.
+    /// The excerpt, on one line.
     pub text: String,
-    /// Where in it the words stand, in bytes.
+    /// Byte ranges of the matches in it.
     pub marks: Vec<Range<usize>>,
 }
 
-/// The part of a message in which the words stand that were searched for. They are
-/// found as the node finds them: at the start of words.
+/// Returns the excerpt of a message that contains the search terms. Like the node, it matches at
+/// the start of words.
 pub fn excerpt(message: &str, searched: &str) -> Excerpt {
     let text = message.split_whitespace().collect::<Vec<_>>().join(" ");
     let marks = marks(&text, searched);
     let first = marks.first().map_or(0, |mark| mark.start);
     let lead = text[..first].char_indices().rev().nth(LEAD).map_or(0, |(at, _)| at);
-    // From the next word on.
+    // Start at the next word boundary.
     let start = match lead {
         0 => 0,
         lead => text[lead..first].find(' ').map_or(first, |space| lead + space + 1),
@@ -92,14 +92,14 @@ pub fn excerpt(message: &str, searched: &str) -> Excerpt {
     Excerpt { text: format!("{CUT}{}", &text[start..]), marks }
 }
 
-/// Where in `text` words begin as those of `searched` do.
+/// Returns the ranges in `text` where a word starts with a term of `searched`.
 fn marks(text: &str, searched: &str) -> Vec<Range<usize>> {
     let parts: Vec<Vec<char>> = searched
         .split_whitespace()
         .map(|part| composed(letters(part)).filter(|c| c.is_alphanumeric()).collect())
         .filter(|part: &Vec<char>| !part.is_empty())
         .collect();
-    // Each letter as it is compared, with the bytes it stands for, and whether a word begins.
+    // Each normalised letter, with its source bytes and a flag for the start of a word.
     let mut all: Vec<(char, Range<usize>, bool)> = Vec::new();
     let mut inside = false;
     for (at, cluster) in text.grapheme_indices(true) {

@@ -1,4 +1,4 @@
-//! What one can do with a conversation, from its row.
+//! The context menu of a conversation row.
 
 use eframe::egui::Sense;
 use eframe::egui::{Rect, Stroke, Ui, vec2};
@@ -10,15 +10,15 @@ use crate::look::widgets::{self, Lead, menu_row};
 use crate::say;
 use crate::state::{Action, Dialog, Page, PersonId};
 
-/// A menu that is open.
+/// An open menu.
 pub(super) struct Menu {
-    /// Of whom.
+    /// The contact that it applies to.
     pub(super) who: PersonId,
-    /// What it was opened at.
+    /// The anchor rectangle.
     pub(super) from: Rect,
-    /// It was opened in this frame.
+    /// True if it was opened in this frame.
     pub(super) fresh: bool,
-    /// By a key: its first row takes the keyboard.
+    /// True if opened with the keyboard, so its first row takes the focus.
     pub(super) by_key: bool,
 }
 
@@ -37,7 +37,7 @@ pub(super) fn show(ui: &Ui, scene: Scene<'_>, menu: &mut Option<Menu>, out: &mut
     out.extend(done);
 }
 
-/// The rows; what cannot be undone stands last and apart.
+/// Renders the rows. Irreversible actions come last, after a separator.
 fn rows(ui: &mut Ui, who: &PersonId, scene: Scene<'_>, take_keys: bool) -> Option<Action> {
     let muted = scene.state.notes.is_muted(who);
     let really = say!(scene.words, "side-really", name = scene.state.name_of(who));

@@ -1,25 +1,25 @@
-//! Telling people of one name apart: faces help the eye, digits do it.
+//! Disambiguates users with the same name. Avatars help, but identity digits are decisive.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::find::fold;
 use crate::state::State;
 
-/// Digits that are shown at a time.
+/// Number of digits shown.
 const DIGITS: usize = 4;
 
-/// Who has which name, over contacts and strangers.
+/// An index of identities by name, covering contacts and strangers.
 #[derive(Default)]
 pub struct Names {
-    /// Names and identities as they were seen last: comparing thousands for each frame costs
-    /// less than folding and sorting them.
+    /// The names and identities at the last update. Comparing thousands per frame is cheaper than
+    /// folding and sorting them.
     seen: Vec<(String, String)>,
     /// The identities of each folded name.
     called: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl Names {
-    /// Knows everybody who can stand in the list now.
+    /// Updates the index for everyone who can appear in the sidebar.
     pub fn follow(&mut self, state: &State) {
         let contacts = state.people.values().map(|person| (&person.name, person.id.as_str()));
         let near = state.nearby.values().map(|near| (&near.name, near.id.as_str()));
@@ -35,15 +35,15 @@ impl Names {
         }
     }
 
-    /// Digits of somebody's identity that nobody else of this name has; nothing where
-    /// the name is enough.
+    /// Returns digits of an identity that no other user with this name has, or `None` if the name
+    /// is unique.
     pub fn digits<'b>(&self, name: &str, id: &'b str) -> Option<&'b str> {
         let same = self.called.get(&fold(name))?;
         let others: Vec<&String> = same.iter().filter(|other| *other != id).collect();
         if others.is_empty() {
             return None;
         }
-        // Keys can be made that begin alike, so the digits are taken where they differ.
+        // An attacker can generate keys with the same prefix, so take the digits where they differ.
         let differs = |at: &usize| {
             let part = *at..at + DIGITS;
             others.iter().all(|other| other.get(part.clone()) != id.get(part.clone()))

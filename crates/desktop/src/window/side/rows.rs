@@ -1,4 +1,4 @@
-//! How each part of the list is painted.
+//! Renders each kind of sidebar entry.
 
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
@@ -19,7 +19,7 @@ use crate::state::{Action, Near, Page, Person, PersonId};
 use crate::window::talk::steps;
 use crate::words::when;
 
-/// Where words begin, beside the faces.
+/// Offset of the text, next to the avatars.
 const WORDS: f32 = 64.0;
 
 pub(super) fn show(
@@ -48,7 +48,7 @@ pub(super) fn show(
         response.request_focus();
     }
     if response.gained_focus() {
-        // At once: the next row is laid out only when this one is in view.
+        // Without animation: the next row is only laid out once this one is in view.
         response.scroll_to_me_animation(None, ScrollAnimation::none());
     }
     if let Entry::Chat(person) = entry
@@ -64,7 +64,7 @@ pub(super) fn show(
     }
 }
 
-/// Lets somebody who has come since the last frame rise into their place.
+/// Fades and slides in a peer that appeared since the last frame.
 fn appear(ui: &mut Ui, who: &Near, memory: &Memory) {
     let here = !memory.came.contains(&who.id);
     let share = theme::animate(ui, ui.scope_id().with("here"), here, 0.4);
@@ -74,7 +74,7 @@ fn appear(ui: &mut Ui, who: &Near, memory: &Memory) {
     }
 }
 
-/// Where the menu of a row is to open when it is asked for, and whether a key did.
+/// If the row's menu was requested, returns its anchor and true if by keyboard.
 fn asks_for_menu(ui: &Ui, row: &Response) -> Option<(Rect, bool)> {
     if row.secondary_clicked() {
         let at = row.interact_pointer_pos().unwrap_or_else(|| row.rect.center());
@@ -86,14 +86,14 @@ fn asks_for_menu(ui: &Ui, row: &Response) -> Option<(Rect, bool)> {
     (row.has_focus() && asked).then_some((row.rect, true))
 }
 
-/// Words that lead nowhere.
+/// Renders non-interactive text.
 fn words(ui: &mut Ui, step: Type, above: f32, text: &str) {
     let rect = ui.max_rect().shrink2(vec2(16.0, 0.0));
     let soft = theme::of(ui).soft;
     widgets::flow(ui, rect.with_min_y(rect.top() + above), step, soft, text);
 }
 
-/// A line of accent that leads on.
+/// Renders a link in the accent colour.
 fn leads(ui: &mut Ui, text: &str) -> Response {
     let t = theme::of(ui);
     let rect = ui.max_rect();
@@ -108,8 +108,8 @@ fn name_or_somebody<'a>(name: &'a str, somebody: &'a str) -> &'a str {
     if name.trim().is_empty() { somebody } else { name }
 }
 
-/// A name, with digits behind it where another has the same one. Returns where it ends,
-/// as a distance from the start, and whether it was cut.
+/// Renders a name, followed by digits if another user shares it. Returns its end as a distance from
+/// the start, and true if it was truncated.
 fn name(
     ui: &Ui,
     row: Rect,
@@ -190,9 +190,9 @@ fn chat(ui: &mut Ui, person: &Person, scene: Scene<'_>, names: &Names) -> Respon
     if cut { widgets::tip(response, &person.name) } else { response }
 }
 
-/// What stands below a name.
+/// The preview line below a name.
 struct Last {
-    /// In front of it, in its own colour.
+    /// A prefix in its own colour.
     lead: Option<(String, Color32)>,
     text: String,
     state: Option<icons::State>,
@@ -246,7 +246,7 @@ fn chat_said(
     said.join(", ")
 }
 
-/// As much of a text as a line can show.
+/// Shortens a text to what one line can show.
 fn one_line(text: &str) -> String {
     text.split_whitespace().take(40).collect::<Vec<_>>().join(" ").chars().take(200).collect()
 }
@@ -309,7 +309,7 @@ fn near(ui: &mut Ui, who: &Near, scene: Scene<'_>, names: &Names) -> Response {
     if cut { widgets::tip(response, shown) } else { response }
 }
 
-/// A message that was found, with the words marked.
+/// Renders a search result with its matches highlighted.
 fn hit(ui: &mut Ui, line: &MessageLine, searched: &str, scene: Scene<'_>) -> Response {
     let t = theme::of(ui);
     let side = Side::of(ui);

@@ -1,4 +1,4 @@
-//! Safety, at the foot of the list: its switch, its state in words, and what that means.
+//! The sidebar's Safety footer: its switch, status and explanation.
 
 use eframe::egui::{Rect, Stroke, Ui, vec2};
 use tortalk_client::words::safety::Stand;
@@ -11,16 +11,16 @@ use crate::look::widgets::{self, Anchor, Kind};
 use crate::state::{Action, Page};
 use crate::window::safety::Shown;
 
-/// What Safety remembers between frames.
+/// The footer's state between frames.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// The card that says what its state means.
+    /// True if the explanation popup is open.
     open: bool,
-    /// Tor did not work in the last frame.
+    /// True if Tor was not working in the last frame.
     failed: bool,
 }
 
-/// Paints the foot of the list.
+/// Renders the footer.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -36,7 +36,7 @@ pub(super) fn show(
     let name = scene.words.say("side-safety");
     let warns = shown.ink == t.warn;
 
-    // All but the switch opens the card.
+    // Everything except the switch opens the popup.
     let (words, _) = side.split(rect, rect.width() - 64.0);
     let response = widgets::hit(ui, words, "safety", &format!("{name}: {said}"));
     let fill = widgets::mix(t.side, t.hover, widgets::hover(ui, &response));
@@ -58,12 +58,12 @@ pub(super) fn show(
         memory.open = !memory.open;
     }
 
-    // The switch stands where somebody put it, the words say how far it is.
+    // The switch shows the user's choice; the text shows the progress.
     let on = !matches!(stand, Stand::Off | Stand::TurningOff);
     let busy = !matches!(stand, Stand::Off | Stand::On | Stand::CutOff(_));
     if widgets::switch(ui, side.end(rect, 36.0), on, busy, &name).clicked() {
         out.push(Action::Safety(!on));
-        // What it means is said where it is turned on.
+        // Explain Safety when it is turned on.
         memory.open = !on;
     }
     let failed = matches!(stand, Stand::CutOff(_));
@@ -74,7 +74,7 @@ pub(super) fn show(
     }
 }
 
-/// What the state means, and what can be done about it.
+/// Renders the popup that explains the status and offers actions.
 fn card(
     ui: &Ui,
     foot: Rect,

@@ -1,5 +1,5 @@
-//! What stands there while nobody was chosen, and the question before an address is
-//! opened.
+//! The placeholder shown while no conversation is selected, and the confirmation before opening a
+//! link.
 
 use eframe::egui::{Align, Layout, Rect, Ui, UiBuilder, vec2};
 
@@ -11,7 +11,7 @@ use crate::say;
 use crate::state::{Action, Dialog, Machine, Page};
 use crate::window::{Scene, settings};
 
-/// Paints what stands there while nobody was chosen.
+/// Renders the placeholder shown while no conversation is selected.
 pub(super) fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Action>) {
     let (t, say) = (theme::of(ui), scene.words);
     let first = scene.state.people.values().all(|person| person.is_blocked());
@@ -25,7 +25,7 @@ pub(super) fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Ac
         (false, _, false) => ("talk-choose", "talk-choose-alone"),
     };
     let width = rect.width().min(440.0) - 32.0;
-    // Whoever begins is told while there is still time to write the code down.
+    // Prompt new users while there is still time to write the code down.
     let no_code = has_no_recovery_code(scene);
     let height = match (first, no_code) {
         (true, true) => 288.0,
@@ -67,12 +67,12 @@ pub(super) fn nobody(ui: &mut Ui, rect: Rect, scene: Scene<'_>, out: &mut Vec<Ac
     });
 }
 
-/// Whether this profile has no recovery code yet; a node of an earlier version does not say.
+/// True if this profile has no recovery code yet. Older nodes do not report this.
 fn has_no_recovery_code(scene: Scene<'_>) -> bool {
     scene.state.status.as_ref().is_some_and(|status| status.recovery == Some(false))
 }
 
-/// Asks whether to open an address in the browser.
+/// Asks whether to open a link in the browser.
 pub(super) fn link(ui: &Ui, url: &str, scene: Scene<'_>, out: &mut Vec<Action>) {
     let say = scene.words;
     let host = links::host(url);

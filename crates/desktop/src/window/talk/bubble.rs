@@ -1,4 +1,4 @@
-//! One message, laid out: what stands in it, and how much room it takes.
+//! Layout of one message bubble: its content and size.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -22,37 +22,37 @@ mod paint;
 
 pub(super) use paint::Look;
 
-/// The widest bubble.
+/// Maximum width of a bubble.
 const WIDTH_MAX: f32 = 520.0;
-/// A line between messages: a day, "New".
+/// Height of a divider between messages, such as a date or "New".
 const LINE: f32 = 40.0;
-/// What stands behind the text of an entry keeps this distance from it.
+/// Gap between a message's text and its footer.
 const GAP: f32 = 12.0;
 
-/// A message that was laid out.
+/// A laid-out message.
 pub(super) struct Bubble<'a> {
-    /// What it shows.
+    /// The message shown.
     pub(super) entry: Entry<'a>,
-    /// Its name in the conversation.
+    /// Its key within the conversation.
     pub(super) key: Key,
-    /// Its text, as it stands there.
+    /// Its laid-out text.
     pub(super) text: Arc<Galley>,
-    /// These characters of it are marked.
+    /// The selected character range.
     pub(super) marked: Range<usize>,
     above: Above,
-    /// The next one hangs together with it.
+    /// True if the next message is grouped with this one.
     joins: bool,
-    /// Who asked whom, above the text of a contact request.
+    /// The caption above the text of a contact request, saying who sent it to whom.
     head: Option<Arc<Galley>>,
     links: Vec<Link>,
     foot: Foot,
     size: Vec2,
 }
 
-/// Time and state, at the end of a message.
+/// The time and delivery state at the end of a message.
 struct Foot {
     sign: Option<Sign>,
-    /// The state in words, for screen readers.
+    /// The delivery state as text, for screen readers.
     state: String,
     note: Option<Arc<Galley>>,
     time: Arc<Galley>,
@@ -60,7 +60,7 @@ struct Foot {
 }
 
 impl<'a> Bubble<'a> {
-    /// Lays a message out for a column of this width.
+    /// Lays out a message for a column of this width.
     pub(super) fn new(
         ui: &Ui,
         talk: &Talk<'_>,
@@ -77,7 +77,7 @@ impl<'a> Bubble<'a> {
         let time = time(talk, entry, above.at);
         let foot = Foot::new(ui, talk, entry, &time, room);
 
-        // The time stands on the last line where there is room for it, else below.
+        // The time goes on the last line if it fits, otherwise below.
         let beside = last_line(&text, Side::of(ui)) + GAP + foot.width;
         let fits = beside <= room;
         let top = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
@@ -98,7 +98,7 @@ impl<'a> Bubble<'a> {
         })
     }
 
-    /// What a screen reader says: who, what, when.
+    /// Returns the screen reader label: author, text and time.
     fn said(&self, talk: &Talk<'_>) -> String {
         let text = if self.entry.text().is_empty() { self.text.text() } else { self.entry.text() };
         let head = self.head.as_ref().map(|head| format!("{}. ", head.text())).unwrap_or_default();
@@ -107,7 +107,7 @@ impl<'a> Bubble<'a> {
         say!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
     }
 
-    /// How high it is, with the lines above it.
+    /// Returns its height, including the dividers above it.
     pub(super) fn size(&self) -> Size {
         let above = &self.above;
         let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
@@ -147,7 +147,7 @@ impl Foot {
     }
 }
 
-/// The text with its addresses in the colour of links, or what stands in its place.
+/// Lays out the message text with coloured links, or a placeholder if there is no text.
 fn text_of(ui: &Ui, talk: &Talk<'_>, entry: Entry<'_>, room: f32) -> (Arc<Galley>, Vec<Link>) {
     let t = theme::of(ui);
     if matches!(entry, Entry::Message(message) if message.text.is_none()) {
@@ -173,7 +173,7 @@ fn text_of(ui: &Ui, talk: &Talk<'_>, entry: Entry<'_>, room: f32) -> (Arc<Galley
     (bidi::layout(ui, job, Width::Fit), links)
 }
 
-/// Who asked whom to be a contact, where the message does that.
+/// Returns the caption for a message that is a contact request.
 fn request(talk: &Talk<'_>, entry: Entry<'_>) -> Option<String> {
     let Entry::Message(message) = entry else { return None };
     let id = if entry.is_mine() { "talk-asked-them" } else { "talk-asked-me" };
@@ -181,8 +181,8 @@ fn request(talk: &Talk<'_>, entry: Entry<'_>) -> Option<String> {
     message.request.then(words)
 }
 
-/// When it was written; when it came too, if that was much later or cannot be. `day` is a
-/// moment of the day that stands above: what is of another one says which.
+/// Formats the time of writing, plus the time of arrival if that was much later or is implausible.
+/// `day` is a timestamp in the day of the divider above; times on other days include their date.
 fn time(talk: &Talk<'_>, entry: Entry<'_>, day: u64) -> String {
     let Talk { scene, .. } = talk;
     let said = |at| {
@@ -202,7 +202,7 @@ fn time(talk: &Talk<'_>, entry: Entry<'_>, day: u64) -> String {
     }
 }
 
-/// How far the last line reaches from where lines begin.
+/// Returns the extent of the last line from the start edge.
 fn last_line(text: &Galley, side: Side) -> f32 {
     let Some(row) = text.rows.last() else { return 0.0 };
     let edges = row.glyphs.iter().flat_map(|glyph| [glyph.pos.x, glyph.max_x()]);
@@ -214,7 +214,7 @@ fn last_line(text: &Galley, side: Side) -> f32 {
     }
 }
 
-/// A range of bytes as one of characters.
+/// Converts a byte range to a character range.
 fn chars(text: &str, bytes: &Range<usize>) -> Range<usize> {
     let start = text[..bytes.start].chars().count();
     start..start + text[bytes.clone()].chars().count()

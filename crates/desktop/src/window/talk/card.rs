@@ -1,4 +1,4 @@
-//! "Where is my message?": what has happened to it, and what can be done.
+//! The delivery details popup: a message's history and the available actions.
 
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::{DeliveryState, MessageLine};
@@ -14,11 +14,11 @@ use crate::state::{Action, Unsent};
 use crate::window::talk::list::Key;
 use crate::words::when;
 
-/// How wide the card is, and its content.
+/// Width of the popup and of its content.
 const WIDTH: f32 = 336.0;
 const INSIDE: f32 = WIDTH - 32.0;
 
-/// Paints the card that is open, if there is one.
+/// Renders the open popup, if any.
 pub(super) fn show(
     ui: &Ui,
     talk: &Talk<'_>,
@@ -33,14 +33,14 @@ pub(super) fn show(
             unsent.is_none_or(|unsent| not_sent(ui, from, talk, unsent, compose, out))
         }
         Key::Row(row) => {
-            // The answer of the node is a moment away: until then there is nothing to show.
+            // There is nothing to show until the node responds.
             let message = talk.scene.state.evidence.as_deref();
             let message = message.filter(|message| message.row == row);
             message.is_some_and(|message| sent(ui, from, talk, message, out))
         }
     };
     if close {
-        // One goes on writing.
+        // Return the focus to the composer.
         compose.focus = true;
         memory.card = None;
         out.push(Action::WhereDone);
@@ -87,7 +87,7 @@ fn sent(
     close || done
 }
 
-/// A text that the node did not take: why, and what mends it.
+/// Renders the details of a message that the node rejected: the reason and the remedy.
 fn not_sent(
     ui: &Ui,
     from: Rect,
@@ -122,7 +122,7 @@ fn not_sent(
     close || out.len() > before
 }
 
-/// What has happened, from above; the newest is filled, what comes next is hollow.
+/// Renders the steps from top to bottom. The latest is filled, and future ones are hollow.
 fn timeline(ui: &mut Ui, talk: &Talk<'_>, steps: &[Step]) {
     let (t, side) = (theme::of(ui), Side::of(ui));
     label(ui, Type::Heading, t.text, &talk.scene.words.say("talk-where"));

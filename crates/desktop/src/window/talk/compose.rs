@@ -1,4 +1,4 @@
-//! The field to write in.
+//! The message composer.
 
 use eframe::egui::text::{CCursor, CCursorRange};
 use eframe::egui::{
@@ -19,31 +19,31 @@ use crate::look::widgets::{
 use crate::say;
 use crate::state::{Action, Unsent};
 
-/// Lines that are seen at once; more of them scroll.
+/// Maximum number of visible lines. Longer text scrolls.
 const LINES_MAX: usize = 6;
 /// The longest draft. It exceeds a message by enough to shorten a text in place. Layout time and
 /// memory grow with the text, so a longer paste is refused.
 const DRAFT_BYTES_MAX: usize = 80 * 1024;
-/// Room around the field.
+/// Padding around the field.
 const AROUND: f32 = 12.0;
-/// A line above the field: what is wrong with the text or with the conversation.
+/// Height of a line above the field that reports a problem with the text or the conversation.
 const LINE: f32 = 28.0;
 
-/// What is remembered of the field.
+/// The composer's state between frames.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// It is to have the keyboard.
+    /// True if the field should take the focus.
     pub(super) focus: bool,
-    /// The text was put there by something else than typing: one goes on behind it.
+    /// True if the text was set programmatically, so the caret moves to its end.
     to_end: bool,
-    /// Its name.
+    /// The field's widget id.
     id: Option<Id>,
     /// The emoji picker, while it is open.
     picker: Option<Picker>,
 }
 
 impl Memory {
-    /// Takes a text up again that the node did not take. What was begun stays behind it.
+    /// Moves a rejected message back into the composer, in front of any existing draft.
     pub(super) fn take_up(&mut self, talk: &Talk<'_>, unsent: &Unsent, out: &mut Vec<Action>) {
         let begun = talk.draft();
         let text = if begun.is_empty() {
@@ -57,7 +57,7 @@ impl Memory {
     }
 }
 
-/// How high the field is, with the room around it.
+/// Returns the composer's height, including padding.
 pub(super) fn height(ui: &Ui, rect: Rect, talk: &Talk<'_>) -> f32 {
     let lines = [talk.notice().is_some(), over(talk.draft()) > 0];
     let lines = lines.into_iter().filter(|line| *line).count() as f32 * LINE;
@@ -73,7 +73,7 @@ fn field<'a>(text: &'a mut String, name: &'a str) -> Field<'a> {
     Field::new(text, name).rows(1, LINES_MAX).sends().room(72.0).limit(DRAFT_BYTES_MAX)
 }
 
-/// Letters that have to go before a text can be sent.
+/// Returns the number of characters by which a text exceeds the message limit.
 pub(super) fn over(text: &str) -> usize {
     let mut bytes = text.len();
     let letters = text.chars().rev().take_while(|letter| {
@@ -84,7 +84,7 @@ pub(super) fn over(text: &str) -> usize {
     letters.count()
 }
 
-/// Paints the field, or in its place how to talk again with somebody who is blocked.
+/// Renders the composer, or an unblock button if the contact is blocked.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -193,19 +193,19 @@ fn pick_emoji(
     picked
 }
 
-/// Whether a text went out in this frame.
+/// Indicates whether a message was sent in this frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sent {
-    /// It did.
+    /// A message was sent.
     Yes,
-    /// None did.
+    /// No message was sent.
     No,
 }
 
-/// Who types while no field has the keyboard writes a message.
+/// Focuses the composer when the user types while no field has the focus.
 fn type_anywhere(ui: &Ui, talk: &Talk<'_>, memory: &Memory) {
     let idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
-    // Space presses the button that has the keyboard.
+    // Space activates the focused button instead.
     let writes = |event: &Event| match event {
         Event::Text(text) => text != " ",
         Event::Paste(_) => true,

@@ -1,4 +1,4 @@
-//! Searching in one conversation.
+//! Search within one conversation.
 
 use eframe::egui::{Key as Press, Modifiers, Rect, Stroke, Ui, vec2};
 
@@ -10,22 +10,22 @@ use crate::look::widgets::{Anchor, Field, icon_button, words};
 use crate::say;
 use crate::state::{Action, Search};
 
-/// How high the bar is.
+/// Height of the search bar.
 pub(super) const HEIGHT: f32 = 56.0;
 
-/// What is remembered while somebody searches.
+/// The search bar's state.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// The bar is there.
+    /// True if the bar is shown.
     pub(super) open: bool,
-    /// The field is to have the keyboard.
+    /// True if the field should take the focus.
     focus: bool,
-    /// Which hit is shown, and for which words.
+    /// The query and the index of the result being shown.
     at: Option<(String, usize)>,
 }
 
 impl Memory {
-    /// Opens the bar, or closes it.
+    /// Opens or closes the bar.
     pub(super) fn turn(&mut self, talk: &Talk<'_>, out: &mut Vec<Action>) {
         if self.open {
             self.close(talk, out);
@@ -35,7 +35,7 @@ impl Memory {
         }
     }
 
-    /// Closes the bar and forgets what was searched for.
+    /// Closes the bar and clears the search.
     pub(super) fn close(&mut self, talk: &Talk<'_>, out: &mut Vec<Action>) {
         if std::mem::take(self).open && searched(talk).is_some() {
             out.push(Action::Search(String::new(), None));
@@ -43,13 +43,13 @@ impl Memory {
     }
 }
 
-/// The search in this conversation, if it is the one that is on.
+/// Returns the active search if it is in this conversation.
 fn searched<'a>(talk: &Talk<'a>) -> Option<&'a Search> {
     let search = &talk.scene.state.search;
     Some(search).filter(|search| search.with.as_ref() == Some(talk.who))
 }
 
-/// Paints the bar.
+/// Renders the bar.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -88,7 +88,7 @@ pub(super) fn show(
     });
     let typing = field.has_focus() || field.lost_focus();
     if let Some(at) = known {
-        // The newest hit is the first one.
+        // Results are ordered newest first.
         if above || typing && older {
             go = Some(at + 1).filter(|at| *at < hits.len());
         } else if below || typing && newer {

@@ -1,4 +1,4 @@
-//! Who it is, whether they are there, and what can be done about them.
+//! The chat header: the contact's name, presence and menu.
 
 use eframe::egui::{CursorIcon, Rect, Stroke, Ui, vec2};
 
@@ -14,7 +14,7 @@ use crate::state::{Action, Dialog, Page};
 use crate::window::presence;
 use crate::window::safety::Shown;
 
-/// Paints the header.
+/// Renders the header.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -51,7 +51,7 @@ pub(super) fn show(
     }
     end += 40.0;
     if scene.narrow {
-        // The list is out of view, so the state of Safety stands here.
+        // The sidebar is hidden, so show the Safety status here.
         let safety = Shown::of(t, scene);
         let center = side.end(rect, end);
         let name = safety.sentence(scene);
@@ -95,7 +95,7 @@ pub(super) fn show(
     words(ui, at, Anchor::Start, Type::Small, ink, &say.say(id), room);
 }
 
-/// What can be done about somebody.
+/// Renders the menu of actions for the contact.
 fn menu(ui: &Ui, from: Rect, talk: &Talk<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     let (say, who) = (talk.scene.words, || talk.who.clone());
     let muted = talk.scene.state.notes.is_muted(talk.who);
@@ -133,7 +133,7 @@ fn menu(ui: &Ui, from: Rect, talk: &Talk<'_>, memory: &mut Memory, out: &mut Vec
     }
 }
 
-/// A line between two groups of rows.
+/// Renders a separator between two groups of rows.
 fn line_between(ui: &mut Ui) {
     let t = theme::of(ui);
     ui.add_space(4.0);

@@ -1,19 +1,19 @@
-//! Addresses in texts, and what a person has to know before one is opened.
+//! Detects links in messages, and provides what the user needs to judge one before opening it.
 
 use std::ops::Range;
 
 use linkify::{LinkFinder, LinkKind};
 
-/// An address in a text.
+/// A link in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Link {
-    /// Where it stands, in bytes.
+    /// Its byte range.
     pub(super) range: Range<usize>,
-    /// It is an invite, `mesh:…`, and not for a browser.
+    /// True for a `mesh:…` invite, false for a web link.
     pub(super) invite: bool,
 }
 
-/// The shortest part behind `mesh:` that is taken for an invite: no word is that long.
+/// Minimum length after `mesh:` to count as an invite. No word is that long.
 const INVITE_CHARS_MIN: usize = 32;
 
 /// More would push the warning and the buttons out of the dialog. No host name is longer.
@@ -22,7 +22,7 @@ const SHOWN_CHARS_MAX: usize = 256;
 /// The start of a web link without a scheme.
 const WWW: &str = "www.";
 
-/// All addresses of a text, in order.
+/// Returns all links in a text, in order.
 pub(super) fn find(text: &str) -> Vec<Link> {
     let mut links: Vec<Link> = Vec::new();
     if text.contains("://") || find_ignoring_case(text, WWW).is_some() {
@@ -52,13 +52,13 @@ pub(super) fn find(text: &str) -> Vec<Link> {
     links
 }
 
-/// The URL that a web link opens: `www.` links get a scheme.
+/// Returns the URL that a web link opens: `www.` links get a scheme.
 pub(super) fn url(link: &str) -> String {
     if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
 }
 
-/// Whether a character is invisible or reorders text. A link ends at one, because it would not
-/// lead where it appears to.
+/// True if a character is invisible or reorders text. A link ends at one, because it would not lead
+/// where it appears to.
 const fn is_invisible(c: char) -> bool {
     matches!(
         c,
@@ -83,10 +83,10 @@ fn find_ignoring_case(text: &str, prefix: &str) -> Option<usize> {
     windows.position(|window| window.eq_ignore_ascii_case(prefix.as_bytes()))
 }
 
-/// Whose page an address opens: its host, as browsers read it.
+/// Returns a URL's host, parsed as browsers do.
 pub(super) fn host(url: &str) -> &str {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
-    // Browsers take a backslash for a slash; what stands before an "@" is a user's name.
+    // Browsers treat a backslash as a slash, and anything before "@" as a user name.
     let authority = rest.split(['/', '\\', '?', '#']).next().unwrap_or_default();
     let host = authority.rsplit('@').next().unwrap_or_default();
     match host.rfind(':') {
@@ -95,19 +95,20 @@ pub(super) fn host(url: &str) -> &str {
     }
 }
 
-/// Whether a host has letters that can pass for others.
+/// True if a host may contain homoglyphs.
 pub(super) fn is_doubtful(host: &str) -> bool {
     !host.is_ascii() || host.split('.').any(|part| part.to_ascii_lowercase().starts_with("xn--"))
 }
 
-/// A host with each non-ASCII letter replaced by its code point, so that look-alikes stand out.
+/// Returns a host with each non-ASCII letter replaced by its code point, so that look-alikes stand
+/// out.
 pub(super) fn spelled_out(host: &str) -> String {
     let spell =
         |c: char| if c.is_ascii() { c.to_string() } else { format!("[U+{:04X}]", u32::from(c)) };
     host.chars().map(spell).collect()
 }
 
-/// The start of a text that may be too long for a dialog.
+/// Truncates a text that may be too long for a dialog.
 pub(super) fn abridged(text: &str) -> String {
     text.char_indices()
         .nth(SHOWN_CHARS_MAX)

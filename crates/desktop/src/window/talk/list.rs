@@ -1,31 +1,31 @@
-//! What stands in a conversation, one below the other: messages, behind them what the
-//! node did not take, and the lines between them.
+//! The items of a conversation in display order: messages, then those that the node rejected, and
+//! the dividers between them.
 
 use tortalk_node::control::protocol::MessageLine;
 
 use crate::state::{Thread, Unsent};
 use crate::words::when;
 
-/// A place in the conversation that holds while pages come and go.
+/// A key for a bubble that stays stable while pages are loaded and evicted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Key {
     /// A message, by its row.
     Row(u64),
-    /// A text that the node did not take, counted from the oldest.
+    /// A rejected message, indexed from the oldest.
     Unsent(usize),
 }
 
-/// What has a bubble.
+/// An item that is shown as a bubble.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Entry<'a> {
     /// A message.
     Message(&'a MessageLine),
-    /// A text that the node did not take.
+    /// A message that the node rejected.
     Unsent(&'a Unsent),
 }
 
 impl<'a> Entry<'a> {
-    /// Whether the user wrote it.
+    /// True if the user wrote it.
     pub(super) fn is_mine(&self) -> bool {
         match self {
             Self::Message(message) => message.direction != "in",
@@ -33,7 +33,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// When it was written; for who came late also when it came.
+    /// Returns the time of writing, plus the time of arrival for a late message.
     const fn times(&self) -> (u64, Option<u64>) {
         match self {
             Self::Message(message) if message.late => (message.sent_at, Some(message.stored_at)),
@@ -42,7 +42,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// What can be copied.
+    /// Returns the text that can be copied.
     pub(super) fn text(&self) -> &'a str {
         match self {
             Self::Message(message) => message.text.as_deref().unwrap_or_default(),
@@ -51,40 +51,40 @@ impl<'a> Entry<'a> {
     }
 }
 
-/// The lines above a bubble.
+/// The dividers and grouping above a bubble.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Above {
-    /// The first of its day.
+    /// True if it is the first message of its day.
     pub(super) day: bool,
-    /// A moment of the day under whose line it stands.
+    /// A timestamp in the day of its date divider.
     pub(super) at: u64,
-    /// The first that was not seen when the conversation was opened.
+    /// True if it was the first unread message when the conversation was opened.
     pub(super) new: bool,
-    /// So many messages before it have not come.
+    /// Number of missing messages before it.
     pub(super) missing: u64,
-    /// It hangs together with the bubble before it.
+    /// True if it is grouped with the previous bubble.
     pub(super) joined: bool,
 }
 
-/// A conversation, as much of it as was read.
+/// The loaded part of a conversation, as a list of bubbles.
 pub(super) struct List<'a> {
     thread: &'a Thread,
     unsent: Vec<&'a Unsent>,
     missing: Option<(usize, u64)>,
-    /// For each bubble a moment of its day.
+    /// For each bubble, a timestamp in its day.
     days: Vec<u64>,
 }
 
 impl<'a> List<'a> {
-    /// With what the node did not take, and how many messages of theirs have not come.
-    /// `whole` says that the newest message is among those that were read.
+    /// Builds the list from a thread, the rejected messages and the number of missing incoming
+    /// ones. `whole` is true if the newest message is loaded.
     pub(super) fn new(
         thread: &'a Thread,
         unsent: impl Iterator<Item = &'a Unsent>,
         missing: u64,
         whole: bool,
     ) -> Self {
-        // Which ones are missing is not known, but the newest of theirs comes after them.
+        // The missing messages are unknown, but they precede the newest incoming one.
         let newest = || thread.messages.iter().rposition(|message| message.direction == "in");
         let missing = (whole && missing > 0).then(newest).flatten().map(|at| (at, missing));
         let unsent = if whole { unsent.collect() } else { Vec::new() };
@@ -93,7 +93,7 @@ impl<'a> List<'a> {
         list
     }
 
-    /// The time of writing of each; a clock that cannot be right begins no day.
+    /// Returns each bubble's time of writing. An implausible timestamp does not start a new day.
     fn days(&self) -> Vec<u64> {
         let mut before = 0;
         let entries = (0..self.len()).filter_map(|index| self.get(index));
@@ -108,12 +108,12 @@ impl<'a> List<'a> {
         days.collect()
     }
 
-    /// How many bubbles there are.
+    /// Returns the number of bubbles.
     pub(super) fn len(&self) -> usize {
         self.thread.messages.len() + self.unsent.len()
     }
 
-    /// What stands at a place.
+    /// Returns the entry at an index.
     pub(super) fn get(&self, index: usize) -> Option<Entry<'a>> {
         let messages = &self.thread.messages;
         match messages.get(index) {
@@ -122,7 +122,7 @@ impl<'a> List<'a> {
         }
     }
 
-    /// The name of a place.
+    /// Returns the key at an index.
     pub(super) fn key(&self, index: usize) -> Key {
         let messages = &self.thread.messages;
         messages
@@ -130,7 +130,7 @@ impl<'a> List<'a> {
             .map_or_else(|| Key::Unsent(index - messages.len()), |message| Key::Row(message.row))
     }
 
-    /// The place with this name, or the one that comes next.
+    /// Returns the index of this key, or of the next one.
     pub(super) fn find(&self, key: Key) -> usize {
         let messages = &self.thread.messages;
         match key {
@@ -143,13 +143,13 @@ impl<'a> List<'a> {
         }
     }
 
-    /// Whether there is a bubble of this name.
+    /// True if a bubble has this key.
     pub(super) fn has(&self, key: Key) -> bool {
         let index = self.find(key);
         index < self.len() && self.key(index) == key
     }
 
-    /// What stands above a bubble.
+    /// Returns the dividers above a bubble.
     pub(super) fn above(&self, index: usize) -> Above {
         let Some(entry) = self.get(index) else { return Above::default() };
         let before = index.checked_sub(1).and_then(|before| self.get(before));

@@ -1,4 +1,4 @@
-//! Marking text with the mouse and the keyboard.
+//! Mouse and keyboard input for text selection.
 
 use std::sync::Arc;
 
@@ -15,21 +15,21 @@ use crate::look::text::places;
 use crate::state::{Action, Machine};
 use crate::words::when;
 
-/// A text in view.
+/// A visible message text.
 pub(super) struct Text {
-    /// Of which message.
+    /// The message's key.
     pub(super) key: Key,
-    /// Its bubble.
+    /// Its bubble's rectangle.
     pub(super) rect: Rect,
-    /// Where the text begins.
+    /// The origin of the text.
     pub(super) at: Pos2,
     /// The text.
     pub(super) galley: Arc<Galley>,
-    /// How often it was clicked in a row.
+    /// The number of consecutive clicks on it.
     pub(super) clicks: u32,
 }
 
-/// Marks what somebody draws over, and copies it when they want that.
+/// Updates the selection from drags and clicks, and copies it on request.
 pub(super) fn select(
     ui: &Ui,
     area: &Response,
@@ -50,7 +50,7 @@ pub(super) fn select(
             Some(marked) if !pressed || shift => marked.to = point,
             marked => *marked = Some(Selection::at(point)),
         }
-        // Beyond the edge the view moves along.
+        // Auto-scroll when dragging beyond the edge.
         let (above, below) = (area.rect.top() - pointer.y, pointer.y - area.rect.bottom());
         if !pressed && above.max(below) > 0.0 {
             memory.push = 0.4 * (above.clamp(0.0, 60.0) - below.clamp(0.0, 60.0));
@@ -77,14 +77,14 @@ pub(super) fn select(
     keys(ui, list, talk, memory, out);
 }
 
-/// A second click takes the word, a third one the message.
+/// Selects the word on a double click and the message on a triple click.
 fn more(list: &List<'_>, point: Point, clicks: u32) -> Selection {
     let text = list.get(list.find(point.key)).map_or("", |entry| entry.text());
     let range = if clicks == 2 { word(text, point.at) } else { 0..text.chars().count() };
     Selection::of(point.key, &range)
 }
 
-/// Ctrl A and Ctrl C, where they do not belong to a field, and Esc.
+/// Handles Esc, and Ctrl A and Ctrl C unless they belong to a field.
 fn keys(ui: &Ui, list: &List<'_>, talk: &Talk<'_>, memory: &mut Memory, out: &mut Vec<Action>) {
     if talk.scene.state.dialog.is_some() {
         return;
@@ -115,7 +115,7 @@ fn keys(ui: &Ui, list: &List<'_>, talk: &Talk<'_>, memory: &mut Memory, out: &mu
     }
 }
 
-/// What is copied of what is marked.
+/// Returns the clipboard text for a selection.
 pub(super) fn copied(marked: &Selection, list: &List<'_>, talk: &Talk<'_>) -> String {
     marked.text(list, |entry| {
         let written = match entry {
@@ -127,7 +127,7 @@ pub(super) fn copied(marked: &Selection, list: &List<'_>, talk: &Talk<'_>) -> St
     })
 }
 
-/// Which character of which text is nearest to a place.
+/// Returns the message and character nearest to a position.
 fn point_at(texts: &[Text], at: Pos2) -> Option<Point> {
     let text = texts.iter().find(|text| at.y < text.rect.bottom()).or_else(|| texts.last())?;
     let chars = text.galley.text().chars().count();

@@ -1,4 +1,4 @@
-//! The menu of a message.
+//! The context menu of a message.
 
 use eframe::egui::Ui;
 
@@ -11,7 +11,7 @@ use crate::look::icons::Icon;
 use crate::look::widgets::{Lead, menu, menu_row};
 use crate::state::{Action, Machine};
 
-/// Paints the menu that is open, if there is one.
+/// Renders the open menu, if any.
 pub(super) fn show(
     ui: &Ui,
     talk: &Talk<'_>,

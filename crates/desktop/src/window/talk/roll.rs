@@ -1,42 +1,42 @@
-//! Where bubbles stand in the view. Only those in view are measured: the position is
-//! the place of one bubble, not a distance from the beginning, so nothing moves when
-//! pages come in above or below, and a long conversation costs no more than a short one.
+//! Virtual list layout for bubbles. Only visible ones are measured. The scroll position is anchored
+//! to one bubble instead of being an offset from the start, so nothing moves when pages load above
+//! or below, and a long conversation costs no more than a short one.
 
 use std::collections::VecDeque;
 
 use super::list::Key;
 
-/// Room below the newest bubble.
+/// Padding below the newest bubble.
 const FOOT: f32 = 12.0;
-/// Room above the oldest one.
+/// Padding above the oldest bubble.
 const HEAD: f32 = 8.0;
 
-/// What is in view.
+/// The scroll position.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) enum Place {
-    /// The newest bubble stands at the bottom, and what comes pushes it up.
+    /// Pinned to the bottom: new messages push the newest bubble up.
     End,
-    /// This bubble begins at this height of the view.
+    /// This bubble starts at this offset from the top of the view.
     At(Key, f32),
 }
 
-/// How high a bubble is.
+/// The height of a bubble.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Size {
-    /// The lines and the room above it.
+    /// The dividers and spacing above it.
     pub(super) above: f32,
-    /// The bubble alone.
+    /// The bubble itself.
     pub(super) body: f32,
 }
 
-/// A bubble in view.
+/// A visible bubble.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Spot {
-    /// Its place in the conversation.
+    /// Its index in the conversation.
     pub(super) index: usize,
-    /// Where the bubble begins, from the top of the view.
+    /// Its offset from the top of the view.
     pub(super) top: f32,
-    /// How high it is.
+    /// Its height.
     pub(super) size: Size,
 }
 
@@ -45,23 +45,23 @@ impl Spot {
         self.top - self.size.above
     }
 
-    /// Where the bubble ends.
+    /// Returns the offset of the bubble's bottom edge.
     pub(super) const fn bottom(&self) -> f32 {
         self.top + self.size.body
     }
 }
 
-/// What is in view, from the top.
+/// The visible bubbles, from the top.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct View {
     /// The bubbles.
     pub(super) spots: VecDeque<Spot>,
-    /// The last one stands at the bottom.
+    /// True if the last bubble is at the bottom of the view.
     pub(super) at_end: bool,
 }
 
-/// Fills a view of this height with bubbles around `start`: a bubble and the height at
-/// which it begins, or `None` for the end.
+/// Fills a view of this height with bubbles around `start`: a bubble's index and offset, or `None`
+/// for the end.
 pub(super) fn fill(
     start: Option<(usize, f32)>,
     len: usize,
@@ -75,7 +75,7 @@ pub(super) fn fill(
         up(&mut spots, &mut size);
         let over = spots[0].begin() - HEAD;
         if spots[0].index == 0 && over > 0.0 {
-            // Nothing stands above the first one.
+            // Do not scroll above the first bubble.
             spots.iter_mut().for_each(|spot| spot.top -= over);
         }
         down(&mut spots, last, height, &mut size);
@@ -121,7 +121,7 @@ fn down(
 mod tests {
     use super::*;
 
-    /// Bubbles of 30 with 10 above each.
+    /// Bubbles of height 30 with 10 above each.
     fn size(_: usize) -> Size {
         Size { above: 10.0, body: 30.0 }
     }

@@ -1,5 +1,4 @@
-//! Moving through a conversation: wheel, keys, the bar at the side, and the way back to
-//! the newest message.
+//! Scrolling in a conversation: wheel, keys, scroll bar and the jump buttons.
 
 use eframe::egui::{
     CursorIcon, Key as Press, Modifiers, Pos2, Rect, Sense, Ui, lerp, pos2, remap_clamp, vec2,
@@ -15,7 +14,7 @@ use crate::look::{Side, theme};
 use crate::say;
 use crate::state::Action;
 
-/// How far the view is to move: down is what leads to older messages.
+/// Returns the requested scroll distance. Positive moves towards older messages.
 pub(super) fn wanted(ui: &Ui, rect: Rect, talk: &Talk<'_>) -> f32 {
     if talk.scene.state.dialog.is_some() {
         return 0.0;
@@ -33,8 +32,8 @@ pub(super) fn wanted(ui: &Ui, rect: Rect, talk: &Talk<'_>) -> f32 {
     keys * page + wheel
 }
 
-/// The bar at the side. It goes by messages, not by their heights: those out of view are
-/// not known.
+/// Renders the scroll bar. It is based on message counts, because the heights of invisible messages
+/// are unknown.
 pub(super) fn bar(ui: &Ui, rect: Rect, list: &List<'_>, view: &View, memory: &mut Memory) {
     let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
     let hidden = list.len() - (last.index + 1 - first.index);
@@ -70,7 +69,7 @@ pub(super) fn bar(ui: &Ui, rect: Rect, list: &List<'_>, view: &View, memory: &mu
     response.on_hover_cursor(CursorIcon::Default);
 }
 
-/// The way to what came late and stands further up than the view.
+/// Renders the button that jumps to late unread messages above the view.
 pub(super) fn up(ui: &Ui, rect: Rect, talk: &Talk<'_>, view: &View, memory: &mut Memory) {
     let (count, Some(first)) = unread_above(talk, view) else { return };
     let name = say!(talk.scene.words, "talk-up", count = count);
@@ -82,7 +81,7 @@ pub(super) fn up(ui: &Ui, rect: Rect, talk: &Talk<'_>, view: &View, memory: &mut
     }
 }
 
-/// How many messages above the view were not seen, and the row of the first.
+/// Returns the number of unread messages above the view, and the row of the first.
 fn unread_above(talk: &Talk<'_>, view: &View) -> (u64, Option<u64>) {
     let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
     let first = view.spots.front().map_or(0, |spot| spot.index);
@@ -92,7 +91,7 @@ fn unread_above(talk: &Talk<'_>, view: &View) -> (u64, Option<u64>) {
     (u64::from(row.is_some()) + unread.count() as u64, row)
 }
 
-/// The way back to the newest message, with the number of those that were not seen.
+/// Renders the button that jumps to the newest message, with the unread count.
 pub(super) fn down(
     ui: &Ui,
     rect: Rect,
@@ -114,8 +113,7 @@ pub(super) fn down(
     }
 }
 
-/// A round button over the messages, with a number where there is one; whether it was
-/// clicked.
+/// Renders a round floating button with an optional count. Returns true if it was clicked.
 fn round(ui: &Ui, center: Pos2, glyph: Icon, name: &str, unread: u64) -> bool {
     let t = theme::of(ui);
     let button = Rect::from_center_size(center, vec2(40.0, 40.0));

@@ -1,4 +1,4 @@
-//! Marking text over several messages, and what is copied of it.
+//! Text selection across messages, and its clipboard form.
 
 use std::ops::Range;
 
@@ -6,55 +6,55 @@ use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::list::{Entry, Key, List};
 
-/// Before which character of which message.
+/// A caret position within a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Point {
     /// The message.
     pub(super) key: Key,
-    /// The character.
+    /// The character index.
     pub(super) at: usize,
 }
 
-/// What is marked: from where the marking began to where it is now.
+/// A text selection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Selection {
-    /// Where it began; stays.
+    /// The anchor, which stays fixed.
     pub(super) from: Point,
-    /// Where it is; moves.
+    /// The moving end.
     pub(super) to: Point,
 }
 
 impl Selection {
-    /// Nothing yet, at a place.
+    /// Creates an empty selection at a point.
     pub(super) const fn at(point: Point) -> Self {
         Self { from: point, to: point }
     }
 
-    /// Some characters of one message.
+    /// Selects a character range of one message.
     pub(super) const fn of(key: Key, range: &Range<usize>) -> Self {
         Self { from: Point { key, at: range.start }, to: Point { key, at: range.end } }
     }
 
-    /// All that was read of a conversation.
+    /// Selects all loaded messages.
     pub(super) fn all(list: &List<'_>) -> Option<Self> {
         let last = list.len().checked_sub(1)?;
         let from = Point { key: list.key(0), at: 0 };
         Some(Self { from, to: Point { key: list.key(last), at: usize::MAX } })
     }
 
-    /// Whether nothing is marked.
+    /// True if nothing is selected.
     pub(super) fn is_empty(&self) -> bool {
         self.from == self.to
     }
 
-    /// Which message and character come first, and which last.
+    /// Returns both ends in order, as message index and character index.
     fn ends(&self, list: &List<'_>) -> [(usize, usize); 2] {
         let mut ends = [self.from, self.to].map(|point| (list.find(point.key), point.at));
         ends.sort_unstable();
         ends
     }
 
-    /// Which characters of the message at a place are marked, of so many.
+    /// Returns the selected range of the message at `index`, which has `chars` characters.
     pub(super) fn range(&self, list: &List<'_>, index: usize, chars: usize) -> Range<usize> {
         let [first, last] = self.ends(list);
         if index < first.0 || index > last.0 {
@@ -65,8 +65,8 @@ impl Selection {
         from..to
     }
 
-    /// What is copied: the text alone of one message, of several each with who wrote it
-    /// and when. `told` says that for a message.
+    /// Returns the clipboard text: plain for one message, and with author and time for several.
+    /// `told` formats that prefix.
     pub(super) fn text(&self, list: &List<'_>, told: impl Fn(&Entry<'_>) -> String) -> String {
         let [first, last] = self.ends(list);
         let mut parts = Vec::new();
@@ -89,13 +89,13 @@ impl Selection {
     }
 }
 
-/// Some characters of a text.
+/// Slices a text by character range.
 fn part<'a>(text: &'a str, range: &Range<usize>) -> &'a str {
     let byte = |at| text.char_indices().nth(at).map_or(text.len(), |(byte, _)| byte);
     &text[byte(range.start)..byte(range.end)]
 }
 
-/// The word around a character, as a range of characters.
+/// Returns the character range of the word around a character.
 pub(super) fn word(text: &str, at: usize) -> Range<usize> {
     let mut start = 0;
     for word in text.split_word_bounds() {
@@ -116,7 +116,7 @@ mod tests {
 
     fn thread() -> Thread {
         let mut thread = Thread::default();
-        // The first one came last.
+        // The first message arrived last.
         let messages = [(9, "in", "Grüße"), (2, "out", "two"), (5, "in", "five")];
         thread.messages.extend(messages.map(|(row, direction, text)| {
             let mut message = said(direction, text, 0);

@@ -1,6 +1,5 @@
-//! Where a message of mine is, in the language of the window: in the bubble, and as the
-//! steps of the card "Where is my message?". What is said when is decided in
-//! [`tortalk_client::words`], for the command line too.
+//! Localised delivery status of outgoing messages, for the bubble and for the steps of the delivery
+//! details. [`tortalk_client::words`] chooses the sentences, for the CLI too.
 
 use tortalk_client::words::{self, Sentence};
 use tortalk_node::control::protocol::{DeliveryState, MessageLine};
@@ -9,27 +8,27 @@ use crate::look::icons::State as Sign;
 use crate::say;
 use crate::words::Words;
 
-/// One thing that has happened to a message, or the one that comes next.
+/// A past or upcoming delivery step.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Step {
-    /// Its sign.
+    /// Its icon.
     pub(super) sign: Sign,
-    /// What happened.
+    /// Its description.
     pub(super) words: String,
-    /// When; what has no time has not happened yet.
+    /// Its time; `None` if it has not happened yet.
     pub(super) at: Option<u64>,
 }
 
-/// What a person can do about a message.
+/// An action that the user can take on a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Remedy {
-    /// Give it up.
+    /// Cancel delivery.
     Stop,
-    /// Send the text anew.
+    /// Send the text again.
     Again,
 }
 
-/// The delivery icon of an outgoing message.
+/// Returns the delivery icon of an outgoing message.
 pub(in crate::window) fn sign(message: &MessageLine) -> Sign {
     let reached = || matches!(words::state_of(message, ""), Sentence::Reached(_));
     match message.delivery_state() {
@@ -44,24 +43,24 @@ pub(in crate::window) fn sign(message: &MessageLine) -> Sign {
     }
 }
 
-/// The state of a message in a few words. `name` is the recipient.
+/// Returns a short description of a message's delivery state. `name` is the recipient.
 pub(super) fn state(words: &Words, message: &MessageLine, name: &str) -> String {
     say(words, words::state_of(message, name))
 }
 
-/// Whether the sign alone says it: ticks need no words beside them.
+/// True if the icon suffices: ticks need no text.
 pub(super) fn is_plain(message: &MessageLine) -> bool {
     message.delivery_state().is_none_or(DeliveryState::is_delivered)
 }
 
-/// Whether somebody has it whose name was not asked for yet.
+/// True if the message has a carrier whose name has not been fetched yet.
 pub(super) fn asks_for_carriers(message: &MessageLine) -> bool {
     let word = message.state.as_deref().unwrap_or_default();
     words::asks_for_carriers(word, message.peers, &message.evidence)
 }
 
-/// What has happened to a message, oldest first, and what comes next. `accepted` says
-/// whether the recipient has accepted us.
+/// Returns a message's delivery steps, oldest first, followed by the next one. `accepted` is true
+/// if the recipient has accepted us.
 pub(super) fn steps(words: &Words, message: &MessageLine, name: &str, accepted: bool) -> Vec<Step> {
     let steps = words::steps(message, name, accepted).into_iter();
     steps
@@ -69,7 +68,7 @@ pub(super) fn steps(words: &Words, message: &MessageLine, name: &str, accepted: 
         .collect()
 }
 
-/// The sign of a step. One that comes next is drawn hollow, whatever its sign.
+/// Returns the icon of a step. An upcoming step is drawn hollow regardless.
 const fn sign_of(step: Sentence<'_>) -> Sign {
     match step {
         Sentence::Took(_) | Sentence::SomebodyTook | Sentence::OthersTook(_) => Sign::WithFriend,
@@ -82,7 +81,7 @@ const fn sign_of(step: Sentence<'_>) -> Sign {
     }
 }
 
-/// A sentence in the language of the window.
+/// Translates a sentence into the UI language.
 fn say(words: &Words, sentence: Sentence<'_>) -> String {
     let plain = |id| words.say(id).into_owned();
     let of = |id, name: &str| words.tell(id, &[("name", name.into())]);
@@ -124,7 +123,7 @@ fn say(words: &Words, sentence: Sentence<'_>) -> String {
     }
 }
 
-/// What makes sense with a message in this state.
+/// Returns the action that applies to a message in this state.
 pub(super) fn remedy(message: &MessageLine) -> Option<Remedy> {
     match message.delivery_state()? {
         DeliveryState::Queued
@@ -142,7 +141,7 @@ mod tests {
 
     use super::*;
 
-    /// Each of them, with one and with several where there are two forms.
+    /// Every sentence, in singular and plural where it has both.
     const ALL: [Sentence<'static>; 31] = [
         Sentence::Waiting("Bob"),
         Sentence::With("Carol"),
@@ -181,7 +180,7 @@ mod tests {
     fn the_window_and_the_command_line_say_the_same() {
         let english = Words::of("en");
         for sentence in ALL {
-            // Around names stand characters that keep the direction of writing.
+            // Names are wrapped in bidi isolation marks.
             let said = say(&english, sentence).replace(['\u{2068}', '\u{2069}'], "");
             assert_eq!(said, sentence.to_string());
         }
@@ -209,7 +208,7 @@ mod tests {
         assert_eq!(sign(&message), Sign::Sent);
     }
 
-    /// A sentence that is missing above would not be compared.
+    /// Guards against a sentence missing from the list above.
     #[test]
     fn every_sentence_is_compared() {
         let kinds = ALL.map(|sentence| format!("{sentence:?}"));

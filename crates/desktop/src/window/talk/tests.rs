@@ -1,5 +1,5 @@
-//! The conversation as somebody uses it: the whole window, driven by what a screen
-//! reader sees, with a node that holds one conversation in memory.
+//! Chat view tests: the whole window, driven through the accessibility tree, with a fake node that
+//! holds one conversation in memory.
 
 use eframe::egui::accesskit::Role;
 use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, Rect, Ui, vec2};
@@ -19,7 +19,7 @@ mod writing;
 
 pub(super) use node::said;
 
-/// A window with a node behind it, and what was done in it.
+/// A window's state, its fake node and a log of the user's actions.
 struct Stage {
     state: State,
     node: Node,
@@ -41,7 +41,7 @@ fn paint(ui: &mut Ui, stage: &mut Stage) {
     }
 }
 
-/// A window that shows `state`, which `node` has filled.
+/// Creates a window that shows `state`, as populated by `node`.
 fn window(state: State, node: Node) -> Window {
     let words = Words::of("en");
     let stage = Stage { state, node, words, memory: window::Memory::default(), done: Vec::new() };
@@ -53,12 +53,12 @@ fn window(state: State, node: Node) -> Window {
         .build_ui_state(paint, stage)
 }
 
-/// The conversation with Bob.
+/// Opens the conversation with Bob.
 fn talk(node: Node) -> Window {
     talk_with(node, |_| {})
 }
 
-/// The same, with something else about Bob or the window.
+/// Opens the conversation with Bob after applying `change` to the state.
 fn talk_with(mut node: Node, change: impl FnOnce(&mut State)) -> Window {
     let mut state = node.open(node::bob());
     state.act(Action::Look(true));
@@ -68,7 +68,8 @@ fn talk_with(mut node: Node, change: impl FnOnce(&mut State)) -> Window {
     window(state, node)
 }
 
-/// So many messages of Bob's, `Number 1` and on; the last `unread` were not seen.
+/// Returns a node with `count` messages from Bob, starting at `Number 1`. The last `unread` are
+/// unread.
 fn numbers(count: u64, unread: u64) -> Node {
     Node::with((1..=count).map(|number| {
         let mut message = said("in", &format!("Number {number}."), count - number);
@@ -77,13 +78,14 @@ fn numbers(count: u64, unread: u64) -> Node {
     }))
 }
 
-/// What has these words in its name. The list beside it says the newest message, too.
+/// Finds a widget whose name contains these words. Skips the sidebar, which also shows the newest
+/// message.
 fn find<'a>(window: &'a Window, words: &'a str) -> Option<egui_kittest::Node<'a>> {
     let mut all = window.query_all_by_label_contains(words);
     all.find(|node| node.accesskit_node().role() != Role::ListBoxOption)
 }
 
-/// Where something stands whose name contains these words; `None` when it is not there.
+/// Returns the rectangle of the widget whose name contains these words, if any.
 fn place(window: &Window, words: &str) -> Option<Rect> {
     find(window, words).map(|node| node.rect())
 }
@@ -103,7 +105,7 @@ fn press(window: &mut Window, modifiers: Modifiers, key: Key) {
     window.run();
 }
 
-/// Turns the wheel over the messages: up is positive.
+/// Scrolls the wheel over the messages; up is positive.
 fn turn_wheel(window: &mut Window, points: f32) {
     window.hover_at(Pos2::new(660.0, 350.0));
     window.event(Event::MouseWheel {
@@ -125,7 +127,7 @@ fn time(at: u64) -> String {
     crate::words::when::time(&Words::of("en"), at)
 }
 
-/// What was put into the clipboard last.
+/// Returns the text last copied to the clipboard.
 fn copied(window: &Window) -> Option<&str> {
     window.state().done.iter().rev().find_map(|action| match action {
         Action::Machine(crate::state::Machine::Copy(text)) => Some(text.as_str()),

@@ -1,5 +1,4 @@
-//! The messages in view: which they are, what somebody does with them, and when more of
-//! the conversation is to be read.
+//! The message view: layout of the visible messages, interaction with them, and paging.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,12 +15,12 @@ use crate::look::theme::{self, Type};
 use crate::look::widgets::{Anchor, words};
 use crate::state::{Action, Dialog, End, Thread, Toward};
 
-/// When there are fewer messages than this beyond the view, the next page is asked for.
+/// The next page is prefetched when fewer messages than this remain beyond the view.
 const AHEAD: usize = 40;
-/// How long a message shows that a search has led to it.
+/// Duration of the highlight on a search result.
 const LIT_SECONDS: f64 = 2.0;
 
-/// Paints the messages.
+/// Renders the messages.
 pub(super) fn show(
     ui: &mut Ui,
     rect: Rect,
@@ -32,7 +31,7 @@ pub(super) fn show(
     let inside = UiBuilder::new().id_salt(("messages", talk.who)).max_rect(rect);
     ui.scope_builder(inside, |ui| {
         ui.set_clip_rect(rect);
-        // Behind everything else: where no message is, a drag marks text too.
+        // Behind everything else, so that a drag between messages also selects text.
         let id = ui.scope_id().with("area");
         let area = ui.interact(rect, id, Sense::DRAG);
         let Some(thread) = talk.scene.state.threads.get(talk.who) else { return };
@@ -78,7 +77,7 @@ pub(super) fn show(
     });
 }
 
-/// Decides what is in view, and lays it out.
+/// Determines the visible bubbles and lays them out.
 fn lay_out<'a>(
     ui: &Ui,
     rect: Rect,
@@ -109,7 +108,7 @@ fn lay_out<'a>(
         Place::At(key, top) => Some((list.find(key), top)),
     };
     let mut view = roll::fill(start, list.len(), height, &mut size);
-    // What comes while nobody looks does not push the first of it out of view.
+    // Messages that arrive while the user is away must not push the first of them out of view.
     if !talk.scene.state.looking
         && start.is_none()
         && let Some(row) = unread.filter(|row| memory.held != Some(*row))
@@ -126,7 +125,7 @@ fn lay_out<'a>(
         memory.aim = None;
         view = roll::fill(Some((first.index, first.top + by)), list.len(), height, &mut size);
     }
-    // What lies below a hit may still be on its way: until then it keeps its place.
+    // Messages below a search result may still be loading. Hold its position until then.
     if memory.whole || !view.at_end {
         memory.aim = None;
     }
@@ -210,7 +209,7 @@ fn paint(
             },
         });
     }
-    // A card whose message is out of view is closed.
+    // Close the delivery details when their message scrolls out of view.
     if memory.card.take().is_some() && card.is_none() {
         out.push(Action::WhereDone);
     }
@@ -218,13 +217,13 @@ fn paint(
     texts
 }
 
-/// How far the view has to move so that a message is whole.
+/// Returns the scroll distance that makes a message fully visible.
 fn into_view(spot: &Spot, height: f32) -> f32 {
     let (above, below) = (8.0 - spot.top, height - 8.0 - spot.bottom());
     if above > 0.0 { above } else { below.min(0.0).max(above) }
 }
 
-/// Goes to a hit of a search as soon as it was read.
+/// Jumps to a search result as soon as it is loaded.
 fn jump(
     ui: &Ui,
     talk: &Talk<'_>,
@@ -246,7 +245,7 @@ fn jump(
     out.push(Action::Jumped);
 }
 
-/// Asks for the next page before its messages are in view.
+/// Prefetches the next page before its messages are in view.
 fn read_on(
     talk: &Talk<'_>,
     thread: &Thread,
@@ -256,7 +255,7 @@ fn read_on(
     out: &mut Vec<Action>,
 ) {
     let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
-    // After a page that could not be read, only somebody who goes on asks again.
+    // After a failed page, retry only when the user scrolls.
     let troubled = talk.notice().is_some() && !memory.moved;
     let more = |toward| Action::More(talk.who.clone(), toward);
     if thread.older == End::Open && first.index < AHEAD && !troubled {
@@ -267,7 +266,7 @@ fn read_on(
     }
 }
 
-/// Messages that were in view while somebody looked were seen.
+/// Marks visible messages as read while the user is looking.
 fn see(
     talk: &Talk<'_>,
     view: &View,
@@ -281,14 +280,14 @@ fn see(
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {
         let Entry::Message(message) = bubbles.get(&spot.index)?.entry else { return None };
-        // Of a message that is higher than the view, the beginning is enough.
+        // For a message taller than the view, seeing its beginning is enough.
         let whole = spot.bottom() <= height + 1.0 || spot.top <= 0.0;
         (whole && message.read == Some(false)).then_some(message.row)
     });
     out.extend(seen.map(|row| Action::Seen(talk.who.clone(), row)));
 }
 
-/// What stands there before the first message.
+/// Renders the placeholder for an empty conversation.
 fn nothing(ui: &Ui, rect: Rect, talk: &Talk<'_>, thread: &Thread) {
     if thread.newer != End::Reached {
         return;

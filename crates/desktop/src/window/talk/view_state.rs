@@ -10,42 +10,42 @@ use super::roll::Place;
 use super::select::Selection;
 use crate::state::Action;
 
-/// Lines of a conversation do not grow with the window: they would be hard to read.
+/// Maximum width of the message column. Longer lines would be hard to read.
 const COLUMN_MAX: f32 = 760.0;
 
-/// What is remembered of a conversation while it is open.
+/// View state of the open conversation.
 #[derive(Default)]
 pub(super) struct Memory {
-    /// What is in view; `None` until there are messages.
+    /// The scroll position; `None` until there are messages.
     pub(super) place: Option<Place>,
-    /// The part of the conversation in which that is.
+    /// Generation of the loaded range that the position refers to.
     pub(super) part: u32,
-    /// The next part is to be shown from its end.
+    /// True if the next range should be shown from its end.
     pub(super) down: bool,
-    /// The newest message is among those that were read.
+    /// True if the newest message is loaded.
     pub(super) whole: bool,
-    /// A message to be kept in the middle until what is around it was read.
+    /// A message to keep centred until its surroundings have loaded.
     pub(super) aim: Option<u64>,
-    /// A hit of a search, until this time.
+    /// The highlighted search result and the end time of the highlight.
     pub(super) lit: Option<(Key, f64)>,
-    /// What is marked.
+    /// The text selection.
     pub(super) selection: Option<Selection>,
-    /// The message whose card is open, and where its state stands.
+    /// The message whose delivery details are open, and the rectangle of its state.
     pub(super) card: Option<(Key, Rect)>,
-    /// The message whose menu is open, and where it was asked for.
+    /// The message whose menu is open, and the menu's anchor.
     pub(super) menu: Option<(Key, Rect)>,
-    /// How far the view is to move in the next frame.
+    /// Scroll distance to apply in the next frame.
     pub(super) push: f32,
-    /// The first message that came while nobody looked: it was kept in view.
+    /// The first message that arrived while the user was away, once it has been pinned in view.
     pub(super) held: Option<u64>,
-    /// It was moved in this frame.
+    /// True if the view was scrolled in this frame.
     pub(super) moved: bool,
-    /// Messages that were with so many people when their names were asked for.
+    /// Messages whose carriers were requested, with the carrier count at that time.
     pub(super) asked: BTreeSet<(Key, Option<u32>)>,
 }
 
 impl Memory {
-    /// Goes to the newest message, also when it was not read yet.
+    /// Scrolls to the newest message, loading it if necessary.
     pub(super) fn go_down(&mut self, talk: &Talk<'_>, out: &mut Vec<Action>) {
         self.aim = None;
         if self.whole {
@@ -57,7 +57,7 @@ impl Memory {
     }
 }
 
-/// The place of the texts in a view of this width.
+/// Returns the message column within a view.
 pub(super) fn column(view: Rect) -> Rect {
     let side = if view.width() < 560.0 { 12.0 } else { 24.0 };
     let width = (view.width() - 2.0 * side).min(COLUMN_MAX);

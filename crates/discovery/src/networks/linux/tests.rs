@@ -5,7 +5,7 @@ use crate::interfaces;
 
 #[test]
 fn whatever_a_message_says_is_read_without_a_fault() {
-    // A default route with a gateway, and every way to cut or change it.
+    // A default route with a gateway, and every truncation and mutation of it.
     let mut entry = vec![FAMILY_V4, 0, 0, 0, 254, 0, 0, UNICAST, 0, 0, 0, 0];
     for (kind, value) in [
         (attribute::ROUTE_INTERFACE, vec![3, 0, 0, 0]),
@@ -33,7 +33,7 @@ fn whatever_a_message_says_is_read_without_a_fault() {
     }
 }
 
-/// What is known of the network on `ta0`.
+/// Returns the network state of `ta0`.
 fn ta0() -> Attached {
     let all = interfaces::all().expect("interfaces");
     let ta0 = all.iter().find(|found| found.name == "ta0").expect("it is up").index;
@@ -57,7 +57,7 @@ fn the_kernel_says_who_the_gateway_is() {
     assert_eq!(ta0().gateway, Gateway::Unknown);
     ip("neigh replace fe80::99 lladdr 02:00:00:00:00:06 dev ta0 nud stale");
     assert_eq!(ta0().gateway, at(6));
-    // IPv4 counts where there are two.
+    // IPv4 takes precedence if both families have a gateway.
     ip("route add default via 10.77.0.254 dev ta0 metric 20");
     assert_eq!(ta0().gateway, Gateway::Unknown);
     ip("neigh replace 10.77.0.254 lladdr 02:00:00:00:00:01 dev ta0 nud reachable");
@@ -99,7 +99,7 @@ fn the_kernel_tells_of_changes() {
             "addr add 10.77.1.1/24 dev ta0",
             "link set ta0 down",
         ] {
-            // What is told of earlier changes.
+            // Drain the notifications of earlier changes.
             while tokio::time::timeout(Duration::from_millis(100), changes.next()).await.is_ok() {}
             ip(change);
             let told = tokio::time::timeout(Duration::from_secs(20), changes.next()).await;

@@ -4,10 +4,10 @@ use super::*;
 const FULL: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzaj\
     zo4hkq7ixl5lkgvdgyngh5tglrwfjdnhog6rf35qploh4tm4uvww23lnnvww\
     23lnnvww23lnnvww23lnnvww23lnnvww23lnnvwwqbz3pktza";
-/// `invite-bare` there, of the same person.
+/// `invite-bare` from the same file, for the same user.
 const BARE: &str = "mesh:acfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzngwmwda";
 
-/// Of somebody else.
+/// Returns another user's invite.
 fn other() -> String {
     let identity = crate::IdentitySecret::from_seed([7; 32]).public();
     Invite::Bare { identity }.to_text()
@@ -24,7 +24,7 @@ fn an_invite_is_found_wherever_people_paste_it_from() {
         FULL.to_owned(),
         upper.clone(),
         format!("  {FULL}\r\n"),
-        // Around it.
+        // Surrounding text.
         format!("<{FULL}>"),
         format!("< {FULL} >"),
         format!("({FULL})."),
@@ -46,25 +46,25 @@ fn an_invite_is_found_wherever_people_paste_it_from() {
         format!("Hier:{FULL}"),
         format!("{FULL}\n\n-- \nBob\n+49 123 456"),
         format!("address\t{FULL}\nidentity\t8a88e3dd"),
-        // Lines.
+        // Line breaks.
         format!("> {FULL}"),
         format!(">> > {FULL}\n> > regards"),
         format!("{one}\n{two}\r\n{three}\nSee you"),
         format!("> {one}\n> {two}\n> {three}\n> \n> Bob"),
         format!("| {one}\n| {two}\n| {three}"),
-        // Quoted by one program, then broken by another, then put into a single line.
+        // Quoted by one client, wrapped by another, then joined into one line.
         format!("> {one}\n{two}\n> {three}"),
         format!("> {one} > {two} > {three} > Bob"),
         format!("{one}=\n{two}=\n{three}"),
         format!("{one}-\n{two}\\\n{three}"),
-        // What is not seen.
+        // Invisible characters.
         format!("\u{feff}{FULL}"),
         format!("\u{200e}{FULL}\u{200f}"),
         format!("\u{2068}{FULL}\u{2069}"),
         format!("{one}\u{200b}{two}\u{ad}{three}"),
         format!("{one}\u{2060}{two}\u{200d}{three}\u{feff}"),
         utf16,
-        // Links.
+        // Percent-encoding.
         FULL.replace(':', "%3A"),
         FULL.replace(':', "%3a"),
         FULL.replace(':', "%253A"),
@@ -74,11 +74,11 @@ fn an_invite_is_found_wherever_people_paste_it_from() {
         format!("<a href=\"{FULL}\">{FULL}</a>"),
         format!("[mine]({FULL})"),
         format!("&lt;{FULL}&gt;"),
-        // More of the same, or something else that begins so.
+        // Duplicates, or other text with the same prefix.
         format!("mesh: is what it begins with. {FULL}"),
         format!("{FULL}\n{upper}"),
         format!("{BARE} or, from afar, {FULL}"),
-        // Without its first word.
+        // Missing scheme.
         letters.to_owned(),
         format!("\"{letters}\""),
         format!("I am {letters}, call me"),

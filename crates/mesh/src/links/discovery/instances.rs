@@ -1,17 +1,17 @@
-//! What a running node calls itself towards others.
+//! The instance ids by which a running node identifies itself.
 
 use std::collections::VecDeque;
 
 use tortalk_model::InstanceId;
 
-/// Former ids that are remembered. Who changes networks more often than this within the life of
-/// a datagram or a dial is taken for somebody else.
+/// Number of former ids remembered. A node that changes networks more often than this within the
+/// lifetime of a datagram or dial fails to recognise itself.
 const FORMER_MAX: usize = 16;
 
-/// The instance id of a node, and those that it had before in this run.
+/// A node's current instance id and its former ids in this run.
 ///
-/// What was said under a former one may still come back: it is of this node, and of no other
-/// copy of its profile.
+/// Traffic sent under a former id may still loop back, and must not be mistaken for a clone of the
+/// profile.
 #[derive(Debug, Clone)]
 pub struct Instances {
     now: InstanceId,
@@ -19,17 +19,18 @@ pub struct Instances {
 }
 
 impl Instances {
-    /// A node that has just started.
+    /// Creates the state for a newly started node.
     pub const fn begin(now: InstanceId) -> Self {
         Self { now, former: VecDeque::new() }
     }
 
-    /// The one that others are told.
+    /// Returns the current id.
     pub const fn now(&self) -> InstanceId {
         self.now
     }
 
-    /// This node is on other networks, where nobody is to know it by what it was called before.
+    /// Switches to a new id after a network change, so that the node cannot be tracked across
+    /// networks.
     pub fn renew(&mut self, now: InstanceId) {
         self.former.push_back(core::mem::replace(&mut self.now, now));
         if self.former.len() > FORMER_MAX {
@@ -37,7 +38,7 @@ impl Instances {
         }
     }
 
-    /// Whether this is, or was, this very node.
+    /// Returns true if `id` is a current or former id of this node.
     pub fn is_own(&self, id: InstanceId) -> bool {
         id == self.now || self.former.contains(&id)
     }

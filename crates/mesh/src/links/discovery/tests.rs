@@ -80,7 +80,7 @@ fn one_address_is_dialled_once_in_five_seconds() {
     assert!(dials.request(address(2000), 0, MonoMillis(5_000)).is_some());
 }
 
-/// When `address(2000)` may be dialled again after `from`, in ms.
+/// Returns the first time after `from`, in ms, at which `address(2000)` may be dialled.
 fn dialled_again(dials: &mut Dials, from: u64) -> u64 {
     let again = |&ms: &u64| dials.request(address(2000), 0, MonoMillis(ms)).is_some();
     let at = (from..from + 700_000).step_by(500).find(again).expect("some day");
@@ -100,7 +100,7 @@ fn an_address_of_links_that_end_for_faults_is_dialled_ever_more_rarely() {
         now = again;
     }
     assert!(dials.request(address(2001), 0, MonoMillis(now)).is_some(), "another address");
-    // A link that was good for a minute, and a fault after all.
+    // A link that stays up for a minute before its protocol error.
     dials.fault(address(2000), MonoMillis(now), MonoMillis(now + 60_000));
     assert_eq!(dialled_again(&mut dials, now + 60_000), now + 65_000);
 }

@@ -1,8 +1,10 @@
-//! Who may recognise us on a link before they say who they are, and to whom alone we say who we
-//! are where a hint has led us (spec/discovery.md, "Visibility").
+//! The set of users who can recognise us on a link before identifying themselves. They are also the
+//! only ones to whom we identify ourselves on a dial triggered by a hint (spec/discovery.md,
+//! "Visibility").
 //!
-//! The driver has the list ([`crate::Ready::acquaintances`]) and hands it to its links. It is
-//! found among the machine's own writes, so nobody who changes a contact need know of it.
+//! The driver receives the set ([`crate::Ready::acquaintances`]) and passes it to its links. It is
+//! maintained by observing the state machine's writes, so code that changes contacts need not
+//! update it.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -18,28 +20,29 @@ use crate::read::Read;
 use crate::step::Step;
 use crate::write::Write;
 
-/// Contacts who were linked last have a tag on every link, however many others there are.
+/// Number of most recently linked contacts that get a tag on every link.
 const LATELY_MAX: usize = 32;
 
-/// Accepted contacts and ourselves: another copy of this profile is to be found, too.
+/// Accepted contacts and our own identity, which is included so that clones of this profile are
+/// found.
 #[derive(Default)]
 pub(crate) struct Acquainted {
     people: BTreeMap<IdentityKey, Arc<Acquaintance>>,
-    /// Who was linked in this run, the last at the end.
+    /// Users linked in this run, most recent last.
     lately: VecDeque<IdentityKey>,
-    /// The driver has the list as it is now.
+    /// True if the driver has the current set.
     is_told: bool,
 }
 
 impl Links {
-    /// A link with somebody has come up.
+    /// Records that a link to `identity` came up.
     pub(in crate::links) fn linked_lately(&mut self, identity: IdentityKey) {
         let Acquainted { people, lately, is_told } = &mut self.acquainted;
         if !people.contains_key(&identity) {
             return;
         }
         let before = lately.iter().position(|one| *one == identity);
-        // Where there are places for all, the list stays as it is.
+        // If everyone fits into the tag slots, the set need not change.
         if before.and_then(|at| lately.remove(at)).is_none() && people.len() > LINK_TAGS {
             *is_told = false;
         }
@@ -49,20 +52,20 @@ impl Links {
         }
     }
 
-    /// Somebody else may see us now, perhaps.
+    /// Marks the set as changed, so that it is sent to the driver again.
     pub(in crate::links) const fn look_at_acquaintances(&mut self) {
         self.acquainted.is_told = false;
     }
 }
 
 impl Mesh {
-    /// Begins with the contacts that the store holds.
+    /// Initialises the set from the stored contacts.
     pub(crate) fn get_acquainted(&mut self) {
         let contacts = self.people.ids().collect::<Vec<_>>();
         contacts.into_iter().chain([self.me()]).for_each(|one| self.look_at_acquaintance(one));
     }
 
-    /// Notes who has become a contact by this step, and who is none any more.
+    /// Updates the set for contacts added or removed by this step's writes.
     pub(crate) fn follow_for_hints<R: Read>(&mut self, step: &Step<'_, R>) {
         for write in &step.ready.writes {
             match write {
@@ -88,7 +91,7 @@ impl Mesh {
         self.links.acquainted.is_told = false;
     }
 
-    /// Tells the driver of the list where it is another one.
+    /// Sends the set to the driver if it has changed.
     pub(crate) fn tell_acquaintances<R: Read>(&mut self, step: &mut Step<'_, R>) {
         if core::mem::replace(&mut self.links.acquainted.is_told, true) {
             return;

@@ -1,7 +1,7 @@
-//! When an onion service may be dialled again.
+//! Rate limiting and backoff for onion dials.
 //!
-//! A machine of its own, as [`crate::links::discovery::Dials`] is for addresses: it knows nothing
-//! of who is there and why they are dialled.
+//! A standalone state machine, like [`crate::links::discovery::Dials`] for addresses. It knows
+//! neither who runs a service nor why it is dialled.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,13 +10,13 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{ONION_DIAL_INTERVAL, ONION_DIAL_WAIT_MAX, ONION_DIALS_IN_FLIGHT_MAX};
 use tortalk_model::{Backoff, MonoMillis};
 
-/// Services that are remembered; of more those are forgotten that may be dialled again.
+/// Capacity of the service table. When it is full, entries whose backoff has expired are evicted.
 const REMEMBERED_MAX: usize = 1024;
 
 /// The public key of an onion service.
 pub(crate) type Service = [u8; 32];
 
-/// What was dialled.
+/// Dial history per service.
 #[derive(Debug, Default)]
 pub(crate) struct OnionDials {
     known: BTreeMap<Service, Tries>,
@@ -26,14 +26,14 @@ pub(crate) struct OnionDials {
 #[derive(Debug)]
 struct Tries {
     dialled: MonoMillis,
-    /// How long the last failure has kept it from being dialled, or would have.
+    /// The current backoff, before jitter.
     wait: Duration,
-    /// It may be dialled again.
+    /// Earliest time for the next dial.
     next: MonoMillis,
 }
 
 impl OnionDials {
-    /// Whether the limits let this service be dialled now; if so it is from now on.
+    /// Starts a dial to `service` and returns true if the limits allow it.
     pub(in crate::links) fn request(&mut self, service: Service, now: MonoMillis) -> bool {
         // req: TOR-49
         if self.next(&service).is_none_or(|next| now < next) {
@@ -53,7 +53,7 @@ impl OnionDials {
         true
     }
 
-    /// When this service may be dialled; `None` while a dial is in progress.
+    /// Returns the earliest time to dial `service`, or `None` while a dial is in flight.
     pub(crate) fn next(&self, service: &Service) -> Option<MonoMillis> {
         if self.in_flight.contains(service) {
             return None;
@@ -61,23 +61,22 @@ impl OnionDials {
         Some(self.known.get(service).map_or(MonoMillis(0), |tries| tries.next))
     }
 
-    /// Dials in progress.
+    /// Returns the number of dials in flight.
     pub(in crate::links) fn in_flight(&self) -> usize {
         self.in_flight.len()
     }
 
-    /// Whether no other dial may begin now.
+    /// Returns true if no further dial may start.
     pub(crate) fn is_full(&self) -> bool {
         self.in_flight() >= ONION_DIALS_IN_FLIGHT_MAX
     }
 
-    /// A dial has ended, in a link or in nothing.
+    /// Records that a dial has finished, successfully or not.
     pub(crate) fn ended(&mut self, service: &Service) {
         self.in_flight.remove(service);
     }
 
-    /// Nobody was there, or whoever was has broken the protocol: the next dial comes after
-    /// twice the last wait.
+    /// Doubles the backoff after an unanswered dial or a protocol error.
     pub(crate) fn failed(&mut self, service: &Service, now: MonoMillis, entropy: &mut dyn Entropy) {
         let Some(tries) = self.known.get_mut(service) else { return };
         tries.wait = Backoff::new(ONION_DIAL_INTERVAL, ONION_DIAL_WAIT_MAX).after(Some(tries.wait));
@@ -86,14 +85,14 @@ impl OnionDials {
         tries.next = tries.next.max(now + (tries.wait - less));
     }
 
-    /// Whoever is there was linked, and all was well: earlier failures count no more.
+    /// Resets the backoff after a link that closed without an error.
     pub(in crate::links) fn was_good(&mut self, service: &Service) {
         if let Some(tries) = self.known.get_mut(service) {
             tries.begin_anew();
         }
     }
 
-    /// Tor has come back: what failed may have failed for its sake.
+    /// Resets all backoffs after a Tor outage, which may have caused the failures.
     pub(in crate::links) fn begin_anew(&mut self) {
         self.known.values_mut().for_each(Tries::begin_anew);
     }
@@ -110,7 +109,7 @@ impl Tries {
 mod tests {
     use super::*;
 
-    /// As random as the byte says.
+    /// Entropy source that repeats one byte.
     struct Same(u8);
 
     impl Entropy for Same {
@@ -125,7 +124,7 @@ mod tests {
         MonoMillis(seconds * 1000)
     }
 
-    /// Dials, fails at once, and says after how many seconds the next dial may come.
+    /// Dials, fails immediately, and returns the backoff in seconds.
     fn fails(dials: &mut OnionDials, now: &mut u64, random: u8) -> u64 {
         assert!(dials.request(ALICE, at(*now)));
         dials.ended(&ALICE);

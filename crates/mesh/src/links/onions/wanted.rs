@@ -1,60 +1,61 @@
-//! Who is to be dialled over Tor, and who of them may be now.
+//! Queue of contacts to dial over Tor.
 //!
-//! Something may wait for thousands: each is looked at when something about them has changed
-//! or their time has come, and not whenever anything happens.
+//! Thousands of contacts may have something pending, so each is re-evaluated only when it changes
+//! or becomes due, not on every input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::{IdentityKey, MonoMillis};
 
-/// Who is to be dialled as soon as that may be.
+/// Contacts to dial as soon as allowed.
 #[derive(Default)]
 pub(super) struct Wanted {
     people: BTreeMap<IdentityKey, Person>,
-    /// Those about whom something has changed since it was found out when they may be dialled.
+    /// Contacts that have changed since their dial was scheduled.
     changed: BTreeSet<IdentityKey>,
-    /// Those who may be dialled later, by when that is.
+    /// Contacts to dial later, ordered by time.
     later: BTreeSet<(MonoMillis, IdentityKey)>,
-    /// Those who may be dialled as soon as there is room.
+    /// Contacts to dial as soon as a dial slot is free.
     due: BTreeSet<IdentityKey>,
-    /// Something waits for these that the store does not have yet.
+    /// Contacts with something pending that is not in the store yet.
     unstored: BTreeSet<IdentityKey>,
 }
 
 #[derive(Default)]
 struct Person {
-    /// They are dialled so often, whether something waits for them or not.
+    /// Remaining attempts to make even if nothing is pending.
     tries: u8,
-    /// Their place in `later`, if they have one.
+    /// The contact's key in `later`, if it is scheduled.
     from: Option<MonoMillis>,
 }
 
 impl Wanted {
-    /// Has somebody dialled, and so often even if nothing waits for them.
+    /// Queues a contact, with `tries` attempts even if nothing is pending.
     pub(super) fn add(&mut self, contact: IdentityKey, tries: u8) {
         let person = self.people.entry(contact).or_default();
         person.tries = person.tries.max(tries);
         self.changed.insert(contact);
     }
 
-    /// Something waits for somebody that the store does not have before the next commit.
+    /// Records that something is pending for `contact` but will not be in the store until the next
+    /// commit.
     pub(super) fn note_unstored(&mut self, contact: IdentityKey) {
         self.unstored.insert(contact);
     }
 
-    /// The store has all that waits.
+    /// Records that everything pending is now in the store.
     pub(super) fn all_is_stored(&mut self) {
         self.unstored.clear();
     }
 
-    /// Something about somebody has changed, who need not be wanted.
+    /// Marks `contact` as changed if it is queued.
     pub(super) fn look_at(&mut self, contact: &IdentityKey) {
         if self.people.contains_key(contact) {
             self.changed.insert(*contact);
         }
     }
 
-    /// Those about whom something has changed: each is forgotten or put off next.
+    /// Takes the changed contacts. The caller must remove or reschedule each.
     pub(super) fn take_changed(&mut self) -> BTreeSet<IdentityKey> {
         core::mem::take(&mut self.changed)
     }
@@ -66,7 +67,7 @@ impl Wanted {
         self.unstored.remove(contact);
     }
 
-    /// Somebody may be dialled from this moment on; without one, not before something changes.
+    /// Schedules a dial for `from`. With `None`, the contact is parked until it changes.
     pub(super) fn put_off(&mut self, contact: &IdentityKey, from: Option<MonoMillis>) {
         let Some(person) = self.people.get_mut(contact) else { return };
         if let Some(before) = core::mem::replace(&mut person.from, from) {
@@ -76,7 +77,7 @@ impl Wanted {
         self.later.extend(from.map(|from| (from, *contact)));
     }
 
-    /// Who is dialled next, of those who may be now.
+    /// Returns the next contact that is due.
     pub(super) fn next(&mut self, now: MonoMillis) -> Option<IdentityKey> {
         while let Some(&(_, contact)) = self.later.first().filter(|(from, _)| *from <= now) {
             self.later.pop_first();
@@ -85,13 +86,13 @@ impl Wanted {
         self.due.first().copied()
     }
 
-    /// Whether somebody is dialled without a look into the store.
+    /// Returns true if the contact must be dialled regardless of what the store holds.
     pub(super) fn is_certain(&self, contact: &IdentityKey) -> bool {
         self.unstored.contains(contact)
             || self.people.get(contact).is_some_and(|person| person.tries > 0)
     }
 
-    /// Somebody is being dialled.
+    /// Records that a dial to `contact` has started.
     pub(super) fn dialled(&mut self, contact: &IdentityKey) {
         self.put_off(contact, None);
         if let Some(person) = self.people.get_mut(contact) {
@@ -99,7 +100,7 @@ impl Wanted {
         }
     }
 
-    /// When there is something to do, if there is room for dials.
+    /// Returns when there is next work to do, assuming a free dial slot.
     pub(super) fn deadline(&self) -> Option<MonoMillis> {
         if self.changed.is_empty() && self.due.is_empty() {
             self.later.first().map(|(from, _)| *from)
@@ -128,7 +129,7 @@ mod tests {
         wanted.put_off(&who(3), None);
         assert_eq!((wanted.next(MonoMillis(9)), wanted.deadline()), (None, Some(MonoMillis(10))));
         assert_eq!(wanted.next(MonoMillis(10)), Some(who(2)));
-        // There was no room, and by now it is another one's turn.
+        // No dial slot was free, and by now another contact is due.
         assert_eq!(wanted.next(MonoMillis(20)), Some(who(1)));
         wanted.dialled(&who(1));
         assert_eq!(wanted.next(MonoMillis(20)), Some(who(2)));

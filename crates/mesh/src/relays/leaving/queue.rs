@@ -1,7 +1,7 @@
-//! What is to be left at relays, and when: a queue for each relay.
+//! The deposit queue, with one sub-queue per relay.
 //!
-//! An entry is looked at when its time has come or something about it has changed, and not
-//! whenever a relay says something: thousands may wait for people who are away.
+//! Thousands of entries may be waiting for offline recipients, so each is re-evaluated only when it
+//! is due or has changed, not on every relay response.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -10,62 +10,62 @@ use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, RelayKey, UnixMillis};
 
 use crate::write::Purpose;
 
-/// Envelopes that are to be left, in the order in which they came.
+/// Envelopes to deposit, in insertion order.
 #[derive(Default)]
 pub(in crate::relays) struct Leaving {
     pub(super) entries: BTreeMap<u64, Entry>,
     numbers: BTreeMap<EnvelopeId, u64>,
     by_contact: BTreeMap<IdentityKey, BTreeSet<u64>>,
     by_relay: BTreeMap<RelayKey, Queue>,
-    /// When entries are looked at; those about which something has changed stand at 0.
+    /// Re-evaluation schedule. Changed entries are scheduled at time 0.
     agenda: BTreeSet<(MonoMillis, u64)>,
     next: u64,
-    /// Until when receipts for a contact wait before they go through Tor.
+    /// Per contact, the end of the random delay before receipts are sent over Tor.
     pub(super) receipts_wait: BTreeMap<IdentityKey, MonoMillis>,
 }
 
-/// What may be left at one relay.
+/// The entries that target one relay.
 #[derive(Default)]
 struct Queue {
-    /// Everything that names it.
+    /// All entries that target the relay.
     all: BTreeSet<u64>,
-    /// What is to be left there now.
+    /// The entries that are due there now.
     due: BTreeSet<u64>,
 }
 
-/// An envelope that is to be left.
+/// An envelope to deposit.
 pub(in crate::relays) struct Entry {
     pub(super) id: EnvelopeId,
-    /// For whom.
+    /// The recipient.
     pub(super) contact: IdentityKey,
     pub(super) purpose: Purpose,
     pub(super) len: usize,
-    /// At every relay; otherwise one that stored it is enough.
+    /// True to deposit at every relay; otherwise one successful deposit suffices.
     pub(super) everywhere: bool,
     pub(super) places: Vec<Place>,
-    /// Since when it is to be left.
+    /// When the entry was queued.
     pub(super) since: MonoMillis,
-    /// Not through Tor before; drawn when that is first the way.
+    /// Earliest time to send over Tor, sampled when Tor is first the route.
     pub(super) through_tor_from: Option<MonoMillis>,
-    /// Its place in the agenda, if it has one.
+    /// The entry's time in the schedule, if it has one.
     pub(super) look: Option<MonoMillis>,
 }
 
-/// A relay at which it may be left.
+/// A relay at which an entry may be deposited.
 pub(in crate::relays) struct Place {
     pub(super) relay: RelayKey,
-    /// Not before.
+    /// Earliest time for the deposit.
     pub(super) from: MonoMillis,
     pub(super) state: PlaceState,
-    /// When it had no room last.
+    /// When the relay last had no room.
     pub(super) no_room_at: Option<UnixMillis>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::relays) enum PlaceState {
-    /// Its turn comes at its time, or when another place gives up its own.
+    /// Due at its time, or earlier if another target fails.
     Waiting,
-    /// It has no room; its turn comes at its time only.
+    /// Backing off; due only at its time.
     PutOff,
     Asked,
     Done,
@@ -115,7 +115,7 @@ impl Leaving {
         self.numbers.contains_key(id)
     }
 
-    /// Whether something may be left at this relay.
+    /// Returns true if any entry targets this relay.
     pub(in crate::relays) fn names(&self, relay: &RelayKey) -> bool {
         self.by_relay.contains_key(relay)
     }
@@ -129,13 +129,13 @@ impl Leaving {
         !self.is_full() && theirs < LEAVING_PER_CONTACT_MAX
     }
 
-    /// What is for a contact.
+    /// Returns the entries for a contact.
     pub(super) fn of(&self, contact: &IdentityKey) -> impl Iterator<Item = &Entry> {
         let theirs = self.by_contact.get(contact).into_iter().flatten();
         theirs.filter_map(|number| self.entries.get(number))
     }
 
-    /// Has an entry looked at before anything else is left.
+    /// Schedules an entry for re-evaluation before the next deposit.
     fn look_at(&mut self, number: u64) {
         self.look_later(number, Some(MonoMillis(0)));
     }
@@ -148,19 +148,19 @@ impl Leaving {
         self.agenda.extend(at.map(|at| (at, number)));
     }
 
-    /// The next entry whose time to be looked at has come.
+    /// Pops the next entry that is due for re-evaluation.
     pub(super) fn pop(&mut self, now: MonoMillis) -> Option<u64> {
         let &(_, number) = self.agenda.first().filter(|(at, _)| *at <= now)?;
         self.look_later(number, None);
         Some(number)
     }
 
-    /// When an entry is looked at next.
+    /// Returns the time of the next re-evaluation.
     pub(super) fn next_look(&self) -> Option<MonoMillis> {
         self.agenda.first().map(|(at, _)| *at)
     }
 
-    /// Notes whether an entry is to be left at this relay now.
+    /// Sets whether an entry is due at this relay.
     pub(super) fn set_due(&mut self, number: u64, relay: &RelayKey, is_due: bool) {
         let Some(queue) = self.by_relay.get_mut(relay) else { return };
         if is_due {
@@ -170,12 +170,12 @@ impl Leaving {
         }
     }
 
-    /// Relays at which something is to be left now.
+    /// Returns the relays that have due entries.
     pub(super) fn due_relays(&self) -> impl Iterator<Item = RelayKey> {
         self.by_relay.iter().filter(|(_, queue)| !queue.due.is_empty()).map(|(relay, _)| *relay)
     }
 
-    /// An entry is being left at this relay.
+    /// Marks an entry as in flight to this relay.
     pub(super) fn asked(&mut self, number: u64, relay: &RelayKey) {
         self.set_due(number, relay, false);
         let place = self.entries.get_mut(&number).and_then(|entry| entry.at(relay));
@@ -184,13 +184,13 @@ impl Leaving {
         }
     }
 
-    /// The first entry behind `after` that is to be left at this relay now.
+    /// Returns the first entry after `after` that is due at this relay.
     pub(super) fn next_due(&self, relay: &RelayKey, after: Option<u64>) -> Option<u64> {
         let from = after.map_or(0, |after| after + 1);
         self.by_relay.get(relay)?.due.range(from..).next().copied()
     }
 
-    /// Changes the places at a relay, of everything that names it.
+    /// Applies `change` to every entry's target at this relay.
     fn change_at(&mut self, relay: &RelayKey, change: impl Fn(&mut Place)) {
         let all = self.by_relay.get(relay).map(|queue| queue.all.clone());
         self.change(all.unwrap_or_default(), |place| {
@@ -209,8 +209,7 @@ impl Leaving {
         }
     }
 
-    /// The connection with a relay is another one: what it was asked and did not answer is
-    /// asked again.
+    /// Requeues the unanswered deposits after the connection to a relay was lost or replaced.
     pub(in crate::relays) fn lost(&mut self, relay: &RelayKey) {
         self.change_at(relay, |place| {
             if place.state == PlaceState::Asked {
@@ -219,7 +218,8 @@ impl Leaving {
         });
     }
 
-    /// A relay may take what it did not, and lacks what it had.
+    /// Requeues all deposits for a relay that has lost its data and may now accept what it
+    /// rejected.
     pub(in crate::relays) fn begin_again(&mut self, relay: &RelayKey, now: MonoMillis) {
         self.change_at(relay, |place| {
             if place.state != PlaceState::Asked {
@@ -228,7 +228,7 @@ impl Leaving {
         });
     }
 
-    /// A contact has a mailbox again: what was put off is due.
+    /// Makes a contact's deferred deposits due, because they have a mailbox again.
     pub(super) fn begin_again_for(&mut self, contact: &IdentityKey, now: MonoMillis) {
         let Some(theirs) = self.by_contact.get(contact).cloned() else { return };
         self.change(theirs, |place| {
@@ -238,13 +238,13 @@ impl Leaving {
         });
     }
 
-    /// A contact is another one: perhaps nothing is left for them any more.
+    /// Schedules a changed contact's entries for re-evaluation, since they may be obsolete.
     pub(super) fn look_at_all_of(&mut self, contact: &IdentityKey) {
         let theirs = self.by_contact.get(contact).cloned();
         theirs.into_iter().flatten().for_each(|number| self.look_at(number));
     }
 
-    /// Does something with one entry, which is looked at then.
+    /// Applies `change` to one entry and schedules its re-evaluation.
     fn with(&mut self, id: &EnvelopeId, change: impl FnOnce(&mut Entry)) {
         let Some(number) = self.numbers.get(id).copied() else { return };
         if let Some(entry) = self.entries.get_mut(&number) {
@@ -253,7 +253,7 @@ impl Leaving {
         self.look_at(number);
     }
 
-    /// A relay has no room for it.
+    /// Records that a relay has no room for an envelope.
     pub(in crate::relays) fn no_room(&mut self, id: &EnvelopeId, relay: &RelayKey, at: UnixMillis) {
         self.with(id, |entry| {
             if let Some(place) = entry.at(relay) {
@@ -262,7 +262,7 @@ impl Leaving {
         });
     }
 
-    /// A relay has stored it.
+    /// Records that a relay has stored an envelope.
     pub(in crate::relays) fn stored(&mut self, id: &EnvelopeId, relay: &RelayKey) {
         self.with(id, |entry| entry.end(relay));
         if self.get(id).is_some_and(|entry| !entry.everywhere || entry.is_done()) {
@@ -270,7 +270,7 @@ impl Leaving {
         }
     }
 
-    /// A relay will not have it.
+    /// Gives up on a relay for this envelope.
     pub(in crate::relays) fn given_up(
         &mut self,
         id: &EnvelopeId,
@@ -286,7 +286,7 @@ impl Leaving {
         }
     }
 
-    /// A relay does not take it before `from`; the next one has its turn.
+    /// Defers this relay until `from` and moves on to the next one.
     pub(in crate::relays) fn put_off(
         &mut self,
         id: &EnvelopeId,
@@ -326,16 +326,17 @@ impl Entry {
     }
 }
 
-/// Contacts for whom the store may hold what is not in [`Leaving`], each once.
+/// Deduplicated queue of contacts for whom the store may hold envelopes that are not in
+/// [`Leaving`].
 #[derive(Default)]
 pub(in crate::relays) struct Unread {
     pub(super) order: VecDeque<IdentityKey>,
-    /// Up to where it was read.
+    /// Scan cursor per contact.
     after: BTreeMap<IdentityKey, Option<EnvelopeId>>,
 }
 
 impl Unread {
-    /// Has everything read that is held for a contact.
+    /// Schedules a full scan of the envelopes held for a contact.
     pub(in crate::relays) fn add(&mut self, contact: IdentityKey) {
         if self.after.insert(contact, None).is_none() {
             self.order.push_back(contact);
@@ -347,7 +348,8 @@ impl Unread {
         Some((contact, self.after.remove(&contact).flatten()))
     }
 
-    /// Puts back whom [`Unread::pop`] gave: to go on at once, or behind the others.
+    /// Requeues a contact returned by [`Unread::pop`], at the front if `at_once` and otherwise at
+    /// the back.
     pub(super) fn put_back(
         &mut self,
         contact: IdentityKey,

@@ -1,4 +1,5 @@
-//! What leaves this machine with Safety on, in a network of its own with a real gateway.
+//! Checks the packets that leave the host with Safety on, in a network namespace with a real
+//! gateway.
 
 use std::os::fd::OwnedFd;
 use std::time::{Duration, Instant};
@@ -18,19 +19,19 @@ use tortalk_testkit::namespace::{self, Router};
 use crate::egress::Outlet;
 
 const DEADLINE: Duration = Duration::from_secs(30);
-/// The link-layer address of `ta0`, given to it here.
+/// The link-layer address assigned to `ta0`.
 const OWN: [u8; 6] = [2, 0, 0, 0, 0, 0xaa];
 const MDNS_PORT: u16 = 5353;
 
-/// Every frame that leaves by `ta0`, seen from before a node starts.
+/// Captures every frame that leaves `ta0`, starting before the node does.
 struct Capture(OwnedFd);
 
-/// What a node may have sent, or had the system send.
+/// A frame sent by a node, or by the kernel on its behalf.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Sent {
     /// A datagram to this port.
     Datagram(u16),
-    /// A word on groups of IPv4, or on one of ours in IPv6.
+    /// An IPv4 group membership report, or an IPv6 one for our groups.
     Membership,
     Other,
 }
@@ -41,15 +42,15 @@ impl Capture {
         let socket = socket_with(AddressFamily::PACKET, SocketType::RAW, flags, Some(eth::ALL));
         let socket = socket.expect("root sees frames");
         set_socket_timeout(&socket, Timeout::Recv, Some(DEADLINE)).expect("a socket");
-        // The system counts 64 KiB for a short word on groups of loopback.
+        // The kernel accounts 64 KiB for a short membership report on loopback.
         set_socket_recv_buffer_size_force(&socket, 16 << 20).expect("root has room");
         Self(socket)
     }
 
-    /// What has left since this was asked last.
+    /// Returns the frames sent since the last call.
     async fn left(&self) -> Vec<Sent> {
         const MARK_PORT: u16 = 9;
-        // Frames come in their order: with this one all before it are there.
+        // Frames are ordered, so this marker arrives after all earlier ones.
         let mark = UdpSocket::bind("10.77.0.1:0").await.expect("an own address");
         mark.send_to(b"mark", ("10.77.0.254", MARK_PORT)).await.expect("it is on this network");
         let (mut left, mut frame) = (Vec::new(), [0; 2048]);
@@ -63,8 +64,8 @@ impl Capture {
     }
 }
 
-/// `None` for what others send, and for what the system has to say of its own: ARP, and
-/// neighbours and routers in IPv6.
+/// Classifies a frame. Returns `None` for other hosts' frames and for the kernel's own ARP and IPv6
+/// neighbour and router discovery.
 fn judge(frame: &[u8]) -> Option<Sent> {
     let (head, packet) = frame.split_at_checked(14)?;
     if head[6..12] != OWN {
@@ -88,7 +89,7 @@ fn judge(frame: &[u8]) -> Option<Sent> {
     }
 }
 
-/// All that a node does to be found.
+/// Returns options with every discovery mechanism enabled.
 fn loud(safety: watch::Receiver<bool>) -> DiscoveryOptions {
     DiscoveryOptions {
         interfaces: InterfaceChoice::Usual,
@@ -102,7 +103,7 @@ fn loud(safety: watch::Receiver<bool>) -> DiscoveryOptions {
     }
 }
 
-/// Runs one of these tests in a network with a gateway that has been spoken with.
+/// Runs a test in a namespace whose gateway is in the neighbour cache.
 fn with_router(test: &str, body: impl AsyncFnOnce(Router)) {
     if !namespace::is_inside() {
         return namespace::run(&format!("egress::tests::untrusted_networks::{test}"));
@@ -116,8 +117,8 @@ fn with_router(test: &str, body: impl AsyncFnOnce(Router)) {
     });
 }
 
-/// Sends beacons until there has been one of each kind of frames that a node gives itself
-/// away by, and says how long that took.
+/// Sends beacons until every kind of frame that reveals a node has been seen. Returns the time
+/// taken.
 async fn speaks(capture: &Capture, beacons: &BeaconSender) -> Duration {
     let started = Instant::now();
     let mut missing =
@@ -142,7 +143,7 @@ fn with_safety_on_nothing_leaves_for_an_untrusted_network() {
         discovery.show();
         let patience = speaks(&capture, &discovery.sender()).await.max(Duration::from_secs(1));
 
-        // Switched on while it speaks.
+        // Switch Safety on while the node is sending.
         safety.send_replace(true);
         let mut usable = discovery.interfaces();
         let strict = usable.wait_for(Usable::is_strict).await.expect("it runs").clone();
@@ -193,7 +194,7 @@ fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_f
             assert!(started.elapsed() < DEADLINE, "no beacon on a trusted network");
             discovery.sender().send();
         }
-        // Somebody there is linked with.
+        // Connect to a peer on that network.
         let listener = TcpListener::bind("10.77.0.1:0").await.expect("an own address");
         let port = listener.local_addr().expect("it listens").port();
         let script = format!("bash -c 'exec 3<>/dev/tcp/10.77.0.1/{port}; cat <&3'");
@@ -214,7 +215,7 @@ fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_f
         drop(stream);
         peer.wait().expect("it ends with the connection");
 
-        // The old one is back: it was trusted.
+        // The original, trusted gateway returns.
         router.swap("02:00:00:00:00:01");
         let is_back = |usable: &Usable| usable.iter().any(|found| found.name == "ta0");
         timeout(DEADLINE, usable.wait_for(is_back)).await.expect("in time").expect("it runs");

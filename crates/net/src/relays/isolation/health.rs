@@ -1,4 +1,4 @@
-//! Whether a relay of several connections is to be had, and what life its database has.
+//! Derives a relay's availability and database epoch from its isolated connections.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,16 +6,17 @@ use tortalk_model::Epoch;
 
 use super::stream::StreamKey;
 
-/// So many in a row come to nothing while others still try: the relay is away.
+/// After this many consecutive failures the relay is considered down, even if other lanes are still
+/// trying.
 const FAILURES_MAX: u32 = 3;
 
-/// How it stands with each stream key's connection.
+/// The state of each stream key's connection.
 #[derive(Debug, Default)]
 pub(super) struct Standing {
-    /// Those that are connected, and what each was told.
+    /// The connected lanes and the epoch reported to each.
     up: BTreeMap<StreamKey, Epoch>,
     trying: BTreeSet<StreamKey>,
-    /// Connections that did not come about, or were lost at once, since one did well.
+    /// Failed or immediately lost connections since the last healthy one.
     failures: u32,
 }
 
@@ -29,15 +30,16 @@ impl Standing {
         self.up.insert(key, epoch);
     }
 
-    /// A connection is gone. Whether the relay is, too: a single loss says nothing.
+    /// Records a lost connection. Returns true if the relay is down, which a single loss does not
+    /// prove.
     pub(super) fn lost(&mut self, key: StreamKey, did_well: bool) -> bool {
         self.up.remove(&key);
         self.failures = if did_well { 0 } else { self.failures + 1 };
         self.up.is_empty() && self.failures >= FAILURES_MAX
     }
 
-    /// None came about. Whether the relay is gone: nobody is connected, and nobody else is
-    /// about to be.
+    /// Records a failed attempt. Returns true if the relay is down: no lane is connected or about
+    /// to be.
     // req: TOR-56
     pub(super) fn failed(&mut self, key: StreamKey) -> bool {
         self.trying.remove(&key);
@@ -45,13 +47,13 @@ impl Standing {
         self.up.is_empty() && (self.trying.is_empty() || self.failures >= FAILURES_MAX)
     }
 
-    /// Nobody wants that connection any more.
+    /// Records that a lane is idle.
     pub(super) fn rests(&mut self, key: StreamKey) {
         self.trying.remove(&key);
         self.up.remove(&key);
     }
 
-    /// Another life of the relay's database that all who are connected were told of.
+    /// Returns a new epoch if it was reported to all connected lanes.
     pub(super) fn another_life(&self, known: Epoch) -> Option<Epoch> {
         let mut told = self.up.values().copied();
         let first = told.next().filter(|epoch| *epoch != known)?;
@@ -99,7 +101,7 @@ mod tests {
             standing.is_up(key(1), epoch(1));
             assert_eq!(standing.lost(key(1), false), round == 3);
         }
-        // One that tries for ever does not hide it either.
+        // A lane that keeps trying does not mask the failures.
         let mut standing = Standing::default();
         standing.tries(key(9));
         for round in 1..=3 {

@@ -1,5 +1,4 @@
-//! What was asked on a stream key's connections and is not answered: when one is lost, the
-//! next one is asked the same.
+//! Tracks a stream key's unanswered requests, so that they can be resent after a reconnect.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -11,25 +10,25 @@ use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay::RelayInput;
 use tortalk_model::{EnvelopeId, MailboxKey, PurgeKey, RelayKey};
 
-/// Purges that are made again; a relay that hears of fewer keeps what it has for longer.
+/// Maximum purges kept for resending. Dropping one only makes the relay keep the envelopes longer.
 const PURGES_MAX: usize = 16;
 
-/// Shared with those who tell the engine what the relay says.
+/// The in-flight requests, shared with the tasks that report responses to the engine.
 #[derive(Debug, Clone)]
 pub(in crate::relays) struct Asked {
     questions: Arc<Mutex<Questions>>,
-    /// Told when the last question is answered.
+    /// Notified when the last request is answered.
     rests: Arc<Notify>,
 }
 
 #[derive(Debug)]
 struct Questions {
-    /// In the order in which they came.
+    /// In arrival order.
     all: BTreeMap<u64, Question>,
     next: u64,
-    /// When something was asked or answered last.
+    /// The time of the last request or response.
     touched: Instant,
-    /// The relay has done something of what it is there for on this connection.
+    /// True if the relay has done useful work on this connection.
     served: bool,
 }
 
@@ -37,12 +36,12 @@ struct Questions {
 struct Question {
     about: About,
     action: RelayAction,
-    /// When it was sent, or the relay last answered one that was sent before it; `None`
-    /// while there is no connection.
+    /// The time it was sent or, if later, the time an earlier request was answered. `None` while
+    /// disconnected.
     since: Option<Instant>,
 }
 
-/// Of two questions about the same the later one counts.
+/// The subject of a request. A later request replaces one with the same subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum About {
     Pull,
@@ -58,16 +57,16 @@ impl About {
             RelayAction::GetCard { .. } => Some(Self::Card),
             RelayAction::Purge { .. } => Some(Self::Purge),
             RelayAction::Deposit { envelope, .. } => Some(Self::Envelope(envelope.id())),
-            // The rest is of use on the stream that it is about alone.
+            // Other actions are meaningful only on the stream they refer to.
             _ => None,
         }
     }
 }
 
-/// What an input says about the questions.
+/// The effect of a relay input on the in-flight requests.
 #[derive(Debug)]
 pub(in crate::relays) struct Answer {
-    /// Those that it answers.
+    /// The requests it answers.
     questions: Vec<u64>,
     serves: bool,
 }
@@ -83,7 +82,7 @@ impl Asked {
         self.questions.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Something is asked; `connected` says whether it goes to the relay now.
+    /// Records a request. `connected` is true if it is being sent now.
     pub(super) fn note(&self, action: &RelayAction, connected: bool) {
         let mut asked = self.lock();
         asked.touched = Instant::now();
@@ -101,7 +100,7 @@ impl Asked {
         asked.all.insert(number, Question { about, action: action.clone(), since });
     }
 
-    /// Everything, for a connection that was asked nothing yet.
+    /// Returns all requests for resending on a new connection.
     pub(super) fn again(&self) -> Vec<RelayAction> {
         let (mut asked, now) = (self.lock(), Instant::now());
         asked.served = false;
@@ -112,7 +111,7 @@ impl Asked {
         all.collect()
     }
 
-    /// What an input answers that the engine is about to hear.
+    /// Matches an input to the requests it answers, before it is sent to the engine.
     pub(in crate::relays) fn answer(&self, input: &RelayInput) -> Answer {
         let is_answered = |about: &About| match (input, about) {
             (RelayInput::PullEnded { .. }, About::Pull)
@@ -140,7 +139,8 @@ impl Asked {
         Answer { questions, serves }
     }
 
-    /// The engine has heard it. Whatever was asked since is another question.
+    /// Removes the matched requests once the input is sent to the engine. Requests made since are
+    /// unaffected.
     pub(in crate::relays) fn answered(&self, answer: &Answer) {
         let mut asked = self.lock();
         asked.touched = Instant::now();
@@ -151,12 +151,12 @@ impl Asked {
         }
     }
 
-    /// Ends when all was answered; now and then before.
+    /// Waits until all requests are answered. May wake spuriously.
     pub(super) async fn come_to_rest(&self) {
         self.rests.notified().await;
     }
 
-    /// The relay has forgotten what these keys are for.
+    /// Records that the relay has purged these keys' envelopes.
     pub(in crate::relays) fn purged(&self, done: &[(MailboxKey, PurgeKey)]) {
         let mut asked = self.lock();
         asked.touched = Instant::now();
@@ -169,22 +169,22 @@ impl Asked {
         }
     }
 
-    /// Whether the relay has done something of what it is there for on this connection.
+    /// Returns true if the relay has done useful work on this connection.
     pub(super) fn is_served(&self) -> bool {
         self.lock().served
     }
 
-    /// Whether nobody waits for an answer.
+    /// Returns true if no request is in flight.
     pub(super) fn is_empty(&self) -> bool {
         self.lock().all.is_empty()
     }
 
-    /// When something was asked or answered last.
+    /// Returns the time of the last request or response.
     pub(super) fn touched(&self) -> Instant {
         self.lock().touched
     }
 
-    /// The mailbox whose stream was open, or was to be.
+    /// Returns the mailbox whose pull stream was open or requested.
     pub(super) fn pulled(&self) -> Option<(RelayKey, MailboxKey)> {
         self.lock().all.values().find_map(|question| match question.action {
             RelayAction::Pull { relay, mailbox } => Some((relay, mailbox)),
@@ -192,14 +192,14 @@ impl Asked {
         })
     }
 
-    /// When the first envelope will have waited for its answer for too long.
+    /// Returns the earliest deadline of an unanswered envelope.
     pub(super) fn patience_ends(&self, patience: Duration) -> Option<Instant> {
         let asked = self.lock();
         let since = asked.all.values().filter(|question| question.envelope().is_some());
         since.filter_map(|question| question.since).min().map(|since| since + patience)
     }
 
-    /// Envelopes that the relay has had for too long without a word.
+    /// Returns the envelopes whose response is overdue.
     pub(super) fn overdue(&self, patience: Duration) -> Vec<EnvelopeId> {
         let (asked, now) = (self.lock(), Instant::now());
         let late =
@@ -207,8 +207,8 @@ impl Asked {
         asked.all.values().filter(late).filter_map(Question::envelope).collect()
     }
 
-    /// No connection comes about: who waits for a card asks others. The envelopes that
-    /// were to be left.
+    /// Drops card and purge requests after repeated connection failures, so that cards are fetched
+    /// elsewhere. Returns the envelopes that were to be deposited.
     pub(super) fn give_up(&self) -> Vec<EnvelopeId> {
         let mut asked = self.lock();
         asked.all.retain(|_, question| !matches!(question.about, About::Card | About::Purge));
@@ -226,7 +226,8 @@ impl Question {
 }
 
 impl Questions {
-    /// A slow line is not a silent relay: what was sent later waits from now.
+    /// Removes a request. An answered envelope restarts the timeouts of later requests, so that a
+    /// slow link is not mistaken for a silent relay.
     fn take_off(&mut self, number: u64) {
         let Some(question) = self.all.remove(&number) else { return };
         if question.envelope().is_some() {
@@ -286,7 +287,7 @@ mod tests {
         let in_time = deposit(&asked);
         tokio::time::advance(MINUTE - Duration::from_secs(1)).await;
         assert_eq!(asked.overdue(MINUTE), [late.id()]);
-        // One that was sent later has no say for those before it.
+        // A response to a later request does not extend earlier timeouts.
         answer(&asked, &in_time);
         assert_eq!(asked.overdue(MINUTE), [late.id()]);
     }
@@ -299,7 +300,7 @@ mod tests {
         asked.note(&pull, true);
         let ended = RelayInput::PullEnded { relay: RELAY, mailbox, why: PullEnd::Again };
         let answer = asked.answer(&ended);
-        // The engine is faster than whoever told it.
+        // The engine issues a new request before the reporter marks the old one as answered.
         asked.note(&pull, true);
         asked.answered(&answer);
         assert_eq!(asked.pulled(), Some((RELAY, mailbox)));

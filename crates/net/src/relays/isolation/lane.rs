@@ -1,4 +1,4 @@
-//! The connections of one stream key, one after the other.
+//! A lane: the successive connections of one stream key.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::relays::open::{NotOpened, Opened};
 use crate::relays::target::Target;
 use crate::relays::{Common, EngineGone, Reporter};
 
-/// When so many tries in a row came to nothing, what waits goes other ways.
+/// After this many consecutive failures, pending requests are handed back for other routes.
 const TRIES: u32 = 3;
 
 pub(super) struct Lane {
@@ -30,41 +30,40 @@ pub(super) struct Lane {
     pub(super) news: mpsc::Sender<(StreamKey, News)>,
 }
 
-/// What others have to know of a lane: whether the relay is there.
+/// A lane's status event, used to judge if the relay is available.
 #[derive(Debug)]
 pub(super) enum News {
     Tries,
     Up(Epoch),
-    /// The connection was lost; whether it had done well until then.
+    /// The connection was lost. `did_well` is true if it had been healthy.
     Lost {
         did_well: bool,
         why: RelayDown,
     },
-    /// None came about.
+    /// A connection attempt failed.
     Failed(NotOpened),
-    /// There is none, and none is wanted.
+    /// The lane is idle, without a connection.
     Rests,
 }
 
 enum Next {
     Connected(Box<Opened>),
-    /// Nobody waits for an answer any more.
+    /// No request is in flight any more.
     Rest,
     End,
 }
 
-/// How a connection ended.
+/// The reason a connection ended.
 enum Ended {
-    /// The relay is not wanted any more.
+    /// The relay is no longer wanted.
     Unwanted,
-    /// From this side: it did nothing, or its password is old.
+    /// Closed locally because it was idle or its password expired.
     Finished,
     Lost(RelayDown),
 }
 
 impl Lane {
-    /// Until the relay is not wanted any more. `given` is a connection that was asked
-    /// nothing yet.
+    /// Runs until the relay is no longer wanted. `given` is an unused connection.
     pub(super) async fn run(mut self, mut given: Option<Box<Opened>>) -> Result<(), EngineGone> {
         loop {
             while self.asked.is_empty() {
@@ -92,11 +91,11 @@ impl Lane {
     }
 
     async fn tell(&self, news: News) {
-        // Nobody hears it when the relay is not wanted any more.
+        // The receiver is closed once the relay is no longer wanted.
         let _nobody = self.news.send((self.key, news)).await;
     }
 
-    /// Tries until there is a connection, or nothing to ask on one.
+    /// Retries until a connection is open or no request remains.
     async fn connect(&mut self) -> Result<Next, EngineGone> {
         loop {
             let opening = self.open_when_due();
@@ -133,7 +132,7 @@ impl Lane {
         }
     }
 
-    /// One try, after the wait that the last loss asks for.
+    /// Makes one connection attempt after the current backoff.
     fn open_when_due(&self) -> impl Future<Output = Result<Opened, NotOpened>> + use<> {
         let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
         let (key, kept, news) = (self.key, Arc::clone(&self.kept), self.news.clone());
@@ -145,7 +144,7 @@ impl Lane {
         }
     }
 
-    /// Asks and hears until the connection is gone. Whether another may be wanted.
+    /// Serves a connection until it ends. Returns true if another may be needed.
     async fn converse(&mut self, opened: Opened) -> Result<bool, EngineGone> {
         let began = Instant::now();
         self.target.is_told(&self.common, self.key, &opened.info);
@@ -169,7 +168,7 @@ impl Lane {
                 self.tell(News::Lost { did_well, why }).await;
             }
         }
-        // When its stream is opened again is the machine's to say.
+        // The state machine decides when to reopen the pull stream.
         if let Some((relay, mailbox)) = self.asked.pulled() {
             let why = PullEnd::Again;
             self.reporter.tell(RelayInput::PullEnded { relay, mailbox, why }).await?;
@@ -187,7 +186,7 @@ impl Lane {
         if *circuits.borrow_and_update() != made_with {
             ends = ends.min(soon(&times));
         }
-        // What was asked on the one before, in its order.
+        // Resend the previous connection's requests in order.
         for action in self.asked.again() {
             if let Some(why) = connection.obey(action).await? {
                 return Ok(Ended::Lost(why));
@@ -229,7 +228,7 @@ impl Lane {
         }
     }
 
-    /// These envelopes go other ways, or this one later.
+    /// Reports envelopes as unanswered, so that they are rerouted or retried later.
     async fn hand_back(&self, ids: Vec<EnvelopeId>) -> Result<(), EngineGone> {
         let relay = self.target.address.key();
         for envelope_id in ids {
@@ -239,8 +238,8 @@ impl Lane {
     }
 }
 
-/// When a connection ends that the user wants replaced: not all at the same moment, which
-/// would tell the relay that they are one node's.
+/// Returns a random deadline for replacing a connection at the user's request. Closing all at once
+/// would show the relay that they belong to one node.
 fn soon(times: &crate::relays::Times) -> Instant {
     Instant::now() + drawn(Duration::ZERO, times.renewal)
 }

@@ -1,5 +1,5 @@
-//! What keeps connections through Tor apart: stream keys, and the password of each
-//! (spec/tor.md, section 2).
+//! Stream keys and their SOCKS passwords, which isolate connections through Tor (spec/tor.md,
+//! section 2).
 
 use std::time::Duration;
 
@@ -15,18 +15,18 @@ use crate::relays::backoff::Waits;
 use crate::relays::names::Tries;
 use crate::relays::open::NotOpened;
 
-/// What the calls of one connection are for.
+/// The purpose of a connection's calls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::relays) enum Purpose {
-    /// Fetching a mailbox of ours, and the card in its drop.
+    /// Pulling one of our mailboxes and publishing the card in its drop.
     Own,
-    /// Leaving envelopes in somebody's mailbox, and having them forgotten.
+    /// Depositing envelopes in another user's mailbox, and purging them.
     Leave,
-    /// Reading the card in somebody's drop.
+    /// Reading the card in another user's drop.
     Read,
 }
 
-/// What a connection is for. The relay is the one whose task has it.
+/// The isolation key of a connection. The relay is implied by the owning task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::relays) struct StreamKey {
     pub(in crate::relays) purpose: Purpose,
@@ -34,7 +34,7 @@ pub(in crate::relays) struct StreamKey {
 }
 
 impl StreamKey {
-    /// That of an action; `None` for one that is not about a mailbox, or about several.
+    /// Returns an action's key, or `None` unless it concerns exactly one mailbox.
     pub(super) fn of(action: &RelayAction) -> Option<Self> {
         let (purpose, mailbox) = match action {
             RelayAction::Pull { mailbox, .. }
@@ -57,14 +57,14 @@ impl StreamKey {
     }
 }
 
-/// What belongs to a stream key whether it has a connection or not.
+/// A stream key's state, kept across connections.
 #[derive(Debug)]
 pub(in crate::relays) struct Kept {
     password: Option<Password>,
     waits: Waits,
-    /// No connection is tried before.
+    /// The earliest time for the next attempt.
     pub(super) not_before: Instant,
-    /// Tries that came to nothing since the last connection.
+    /// Failed attempts since the last connection.
     pub(super) failures: u32,
     pub(in crate::relays) tries: Tries,
 }
@@ -73,7 +73,7 @@ pub(in crate::relays) struct Kept {
 struct Password {
     credentials: Credentials,
     ends: Instant,
-    /// How often the user had wanted new circuits when it was drawn.
+    /// The circuit renewal counter when the password was generated.
     circuits: u64,
 }
 
@@ -83,13 +83,14 @@ impl Kept {
         Self { password: None, waits, not_before, failures: 0, tries }
     }
 
-    /// What the next connection is made with: what the last one was, while that holds.
+    /// Returns the credentials for the next connection, reusing the previous ones while they are
+    /// valid.
     // req: TOR-17, TOR-58
     pub(in crate::relays) fn credentials(&mut self, times: &Times, circuits: u64) -> Credentials {
         let now = Instant::now();
         let holds = |known: &Password| now < known.ends && known.circuits == circuits;
         if !self.password.as_ref().is_some_and(holds) {
-            // Not all at the same age: they would all end together, again and again.
+            // Jitter the lifetime, or all connections would keep ending together.
             let ends = now + drawn(times.password * 3 / 4, times.password);
             let credentials = Credentials::draw();
             self.password = Some(Password { credentials, ends, circuits });
@@ -98,35 +99,35 @@ impl Kept {
         password.credentials.clone()
     }
 
-    /// When a connection that was made with the password ends.
+    /// Returns the time at which connections with this password must close.
     pub(super) fn ends(&self) -> Instant {
         self.password.as_ref().map_or_else(Instant::now, |password| password.ends)
     }
 
-    /// How often the user had wanted new circuits then.
+    /// Returns the circuit renewal counter of the current password.
     pub(super) fn circuits(&self) -> u64 {
         self.password.as_ref().map_or(0, |password| password.circuits)
     }
 
-    /// A connection was lost after so long; the next one waits for a while.
+    /// Records a connection lost after `lived` and schedules the backoff.
     pub(super) fn lost(&mut self, lived: Duration) {
         self.not_before = Instant::now() + self.waits.after(lived);
         self.failures = 0;
     }
 
-    /// None came about.
+    /// Records a failed attempt and schedules the backoff.
     pub(super) fn failed(&mut self, why: NotOpened) {
         self.not_before = Instant::now() + why.shorten(self.waits.draw());
         self.failures += 1;
     }
 
-    /// It takes over a connection that had no stream key, and its password.
+    /// Adopts the password of a connection that had no stream key.
     pub(super) fn take_over(&mut self, other: Self) {
         self.password = other.password;
     }
 }
 
-/// A time drawn evenly between two.
+/// Samples a duration uniformly between `from` and `to`.
 pub(in crate::relays) fn drawn(from: Duration, to: Duration) -> Duration {
     let random = f64::from(u32::from_be_bytes(OsEntropy.bytes())) / f64::from(u32::MAX);
     from + to.saturating_sub(from).mul_f64(random)

@@ -1,4 +1,4 @@
-//! Connections that are not what they should be.
+//! Connection failures.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ fn key() -> RelayKey {
     RelaySecret::from_seed(SECRET).public()
 }
 
-/// Who answers each connection with `bytes`, after something came, and listens on.
+/// Starts a server that replies to the first data on each connection with `bytes`.
 async fn answers(bytes: &'static [u8]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let socket = listener.local_addr().unwrap();
@@ -52,7 +52,7 @@ async fn down(common: Common, address: RelayAddress) -> RelayDown {
     down_for(common, address).await.0
 }
 
-/// The same with what people are told.
+/// Also returns the user-facing reason.
 async fn down_for(common: Common, address: RelayAddress) -> (RelayDown, Option<Unreached>) {
     let (mut bench, authority) = (Bench::new(common), address.authority());
     bench.relays.apply(RelayAction::Connect { address, own: true });
@@ -114,14 +114,14 @@ async fn who_takes_long_to_fail_is_tried_more_and_more_slowly() {
     for _ in 0..5 {
         silent.push(listener.accept().await.unwrap());
     }
-    // Four times the proof's time, and at least half of 100 + 200 + 400 + 800 ms.
+    // Four proof timeouts, plus at least half of 100 + 200 + 400 + 800 ms.
     assert!(began.elapsed() >= Duration::from_millis(1_150), "{:?}", began.elapsed());
 }
 
 #[tokio::test]
 async fn who_is_needed_again_after_being_let_go_is_connected_with_at_once() {
     let relay = TestRelay::start().await;
-    // A wait would outlast the test.
+    // A backoff would outlast the test.
     let times = Times { wait_min: Duration::from_secs(300), ..Times::USUAL };
     let mut bench = Bench::up(common(times), &relay.address).await;
     for _ in 0..3 {
@@ -137,7 +137,7 @@ async fn an_onion_service_waits_for_tor() {
     assert_eq!(down(common(QUICK), onion.unwrap()).await, RelayDown::Unreachable);
 }
 
-/// A wire to a relay that can be cut without either side being told.
+/// Starts a proxy to a relay that can be cut silently.
 async fn wire(to: SocketAddr) -> (SocketAddr, Arc<Notify>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let socket = listener.local_addr().unwrap();
@@ -150,7 +150,7 @@ async fn wire(to: SocketAddr) -> (SocketAddr, Arc<Notify>) {
             _ = copy_bidirectional(&mut from, &mut to) => {}
             () = cutting.notified() => {}
         }
-        // Both stay open, and nothing passes.
+        // Keep both sockets open but forward nothing.
         std::future::pending::<()>().await;
     });
     (socket, cut)
@@ -169,7 +169,7 @@ async fn a_dead_connection_is_noticed_whether_something_is_open_on_it_or_not() {
         if with_stream {
             bench.pull(&relay.address, &Owner::new(1)).await;
         }
-        // Alive, it is left alone.
+        // A live connection is left alone.
         assert!(bench.is_quiet(Duration::from_secs(1)).await);
         let began = Instant::now();
         cut.notify_one();
@@ -178,7 +178,7 @@ async fn a_dead_connection_is_noticed_whether_something_is_open_on_it_or_not() {
     }
 }
 
-/// A relay with TLS by the name that its certificate is for.
+/// Sets up dialling a TLS relay by the name in its certificate.
 pub(super) fn by_name(
     relay: &TestRelay,
     told: Vec<(Scheme, bool)>,
@@ -216,20 +216,20 @@ pub(super) fn called(name: &str, relay: &TestRelay) -> RelayAddress {
 #[tokio::test]
 async fn tls_needs_a_certificate_that_is_good_for_the_name() {
     let relay = TestRelay::start_with_tls().await;
-    // As a card names it: nothing is told.
+    // A relay from a card has no configured policy.
     let (common, _) = by_name(&relay, Vec::new(), test_roots());
     let mut bench = Bench::up(common, &called("relay.test", &relay)).await;
     let (envelope, _) = Owner::new(1).envelope();
     bench.deposit(relay.address.key(), &envelope, &[]);
     assert!(matches!(bench.next().await, RelayInput::Refused { .. }));
-    // Nobody stands for it, and for another name.
+    // An unknown issuer, then a wrong name.
     let (nobody, _) = by_name(&relay, Vec::new(), RootCertStore::empty());
     let unknown = (RelayDown::NotPrivate, Some(Unreached::UnknownIssuer));
     assert_eq!(down_for(nobody, called("relay.test", &relay)).await, unknown);
     let (other, _) = by_name(&relay, Vec::new(), test_roots());
     let other_name = (RelayDown::NotPrivate, Some(Unreached::OtherName));
     assert_eq!(down_for(other, called("other.test", &relay)).await, other_name);
-    // The user takes any certificate.
+    // The user accepts any certificate.
     let told = vec![(Scheme::Https, true)];
     let (insecure, _) = by_name(&relay, told, RootCertStore::empty());
     Bench::up(insecure, &called("relay.test", &relay)).await;
@@ -244,9 +244,9 @@ async fn a_relay_without_tls_is_not_spoken_to_where_tls_is_wanted() {
     assert_eq!(down_for(common, called("relay.test", &relay)).await, no_tls);
 }
 
-/// What a client says first inside of TLS, up to the end of its first call's headers.
+/// Returns the client's first bytes inside TLS, up to the end of its first call's headers.
 async fn first_headers(listener: TcpListener) -> Vec<u8> {
-    /// The type of their frame.
+    /// The HTTP/2 frame type.
     const HEADERS: u8 = 1;
     let tls = concat!(env!("CARGO_MANIFEST_DIR"), "/../relay/tests/it/tls");
     let chain = CertificateDer::from_pem_file(format!("{tls}/relay.pem")).unwrap();
@@ -282,8 +282,7 @@ async fn what_is_said_inside_of_tls_is_said_to_be_so() {
     let address = RelayAddress::new(named("relay.test"), 443, key()).unwrap();
     bench.relays.apply(RelayAction::Connect { address, own: true });
     let headers = first_headers(listener).await;
-    // In HPACK's table of what is said often `:method POST` is 3, and `:scheme` is `http` at 6
-    // and `https` at 7.
+    // In HPACK's static table `:method POST` is 3, and `:scheme` is `http` at 6 and `https` at 7.
     assert!(headers.starts_with(&[0x83, 0x87]), "{headers:x?}");
 }
 
@@ -300,7 +299,7 @@ async fn plain_http_beyond_this_machine_is_not_even_dialled() {
     assert_eq!(dialler.dials(), 1);
 }
 
-/// With these authorities only.
+/// Returns a connector that trusts only these roots.
 pub(super) fn trusting(roots: RootCertStore) -> Tls {
     Tls { roots: Arc::new(roots).into() }
 }

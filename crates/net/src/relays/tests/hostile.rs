@@ -1,4 +1,4 @@
-//! Against relays that do what no relay does.
+//! Tests against misbehaving relays.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ use tortalk_rpc::{InfoQuestion, v1};
 use super::support::{Bench, Owner, QUICK, SECRET, address, common};
 use crate::relays::Times;
 
-/// What a false relay does otherwise than a true one.
+/// The misbehaviour of a fake relay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Trick {
     None,
@@ -43,18 +43,18 @@ pub(super) enum Trick {
     PullOfBadLength,
     TooMuch,
     BusyOnce,
-    /// Somebody in between has put an onion service into what it says.
+    /// A man in the middle has inserted an onion service into the info.
     OnionPutIn,
-    /// Whoever comes second is told of another life of the database.
+    /// Only the second connection is told a different epoch.
     OneOtherLife,
-    /// Everybody is, but for the first.
+    /// Every connection but the first is told a different epoch.
     OtherLife,
 }
 
 #[derive(Clone)]
 struct Fake {
     trick: Trick,
-    /// Calls besides GetInfo.
+    /// Calls other than GetInfo.
     calls: Arc<AtomicUsize>,
     /// Calls of GetInfo.
     asked: Arc<AtomicUsize>,
@@ -224,7 +224,7 @@ impl RelayService for Fake {
     }
 }
 
-/// A false relay.
+/// Starts a fake relay.
 pub(super) async fn fake(trick: Trick) -> (RelayAddress, Arc<AtomicUsize>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let authority = authority_of(listener.local_addr().unwrap()).unwrap();
@@ -255,7 +255,7 @@ async fn nothing_is_said_to_who_does_not_prove_the_pinned_key() {
         bench.relays.apply(RelayAction::GetCard { relay, mailbox });
         assert_eq!(bench.down().await, why, "{trick:?}");
         bench.relays.apply(RelayAction::GetCard { relay, mailbox });
-        // Through several further tries, which are no news.
+        // Further attempts fail the same way and are not reported.
         assert!(bench.is_quiet(QUICK.wait_max * 4).await);
         assert_eq!(calls.load(Ordering::SeqCst), 0, "{trick:?}");
     }
@@ -271,7 +271,7 @@ async fn answers_that_break_the_protocol_end_the_connection() {
         let mut bench = Bench::up(common(QUICK), &address).await;
         bench.deposit(address.key(), &Owner::new(1).envelope().0, &[]);
         assert_eq!(bench.down().await, why, "{trick:?}");
-        // Once, and then it is tried anew.
+        // One failure is reported, then it reconnects.
         assert!(matches!(bench.next().await, RelayInput::Up { .. }), "{trick:?}");
     }
 }
@@ -361,7 +361,7 @@ async fn a_relay_that_is_busy_is_asked_again() {
     assert_eq!(calls.load(Ordering::SeqCst), 2);
     let (address, _) = fake(Trick::BusyOnce).await;
     let mut bench = Bench::up(common(QUICK), &address).await;
-    // The machine, which would wait for longer, is not told.
+    // The driver retries without telling the state machine, which would back off for longer.
     bench.pull(&address, &Owner::new(1)).await;
 }
 
@@ -373,7 +373,7 @@ async fn a_connection_that_is_not_wanted_any_more_says_nothing() {
     bench.relays.apply(RelayAction::Disconnect(relay));
     let mailbox = Owner::new(1).mailbox();
     bench.relays.apply(RelayAction::GetCard { relay, mailbox });
-    // What the first one may still say is not taken for the second's.
+    // Late reports of the first connection are not attributed to the second.
     bench.connect(&address).await;
     bench.relays.disconnect_all();
     assert!(bench.is_quiet(Duration::from_millis(200)).await);

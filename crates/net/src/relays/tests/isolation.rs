@@ -1,4 +1,4 @@
-//! Relays through Tor: what is one node's is not to look like it.
+//! Stream isolation: a node's Tor connections must not be linkable.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -24,7 +24,7 @@ fn through(tor: &FakeTor, times: Times) -> Common {
     Common { dialler: Box::new(tor.clone()), ..common(times) }
 }
 
-/// A relay of ours that is up through Tor.
+/// Starts one of our relays and connects to it through Tor.
 async fn up(times: Times) -> (TestRelay, FakeTor, Bench) {
     let relay = TestRelay::start().await;
     let tor = FakeTor::new(relay.socket);
@@ -32,13 +32,13 @@ async fn up(times: Times) -> (TestRelay, FakeTor, Bench) {
     (relay, tor, bench)
 }
 
-/// Where a relay on this machine listens.
+/// Returns the socket address of a local relay.
 fn socket_of(address: &RelayAddress) -> SocketAddr {
     let RelayHost::Name(ip) = address.host() else { panic!("an address") };
     SocketAddr::new(ip.parse().unwrap(), address.port())
 }
 
-/// Waits until something is so that nobody tells of.
+/// Polls until a condition holds.
 async fn until(what: &str, mut is_so: impl FnMut() -> bool) {
     let began = Instant::now();
     while !is_so() {
@@ -47,7 +47,7 @@ async fn until(what: &str, mut is_so: impl FnMut() -> bool) {
     }
 }
 
-/// The one connection on which this mailbox was spoken of.
+/// Returns the only connection that mentioned this mailbox.
 fn only(tor: &FakeTor, mailbox: &MailboxKey) -> std::sync::Arc<TorStream> {
     let about = tor.about(mailbox);
     assert_eq!(about.len(), 1);
@@ -60,7 +60,7 @@ async fn no_two_mailboxes_and_no_two_purposes_share_a_connection() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let (address, key) = (&relay.address, relay.address.key());
     let owners: Vec<Owner> = (1..=4).map(Owner::new).collect();
-    // The first two are ours, and somebody else's too: theirs are left there as well.
+    // The first two mailboxes are both pulled and deposited to.
     for owner in &owners[..2] {
         bench.pull(address, owner).await;
     }
@@ -80,7 +80,7 @@ async fn no_two_mailboxes_and_no_two_purposes_share_a_connection() {
             other => panic!("{other:?}"),
         };
     }
-    // All at once, as a direct relay gets them.
+    // All keys in one action, as for a direct relay.
     bench.relays.apply(RelayAction::Purge { relay: key, keys: purges });
     sleep(Duration::from_millis(200)).await;
     let streams = tor.streams();
@@ -193,7 +193,7 @@ async fn a_relay_that_is_gone_is_down_and_comes_back() {
     for _ in 0..2 {
         assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
     }
-    // Nobody has tried yet. Now the machine wants a stream again.
+    // No reconnect has been attempted yet. Now the state machine requests a stream again.
     bench.relays.apply(RelayAction::Pull { relay: address.key(), mailbox: owner.mailbox() });
     assert_eq!(bench.down().await, RelayDown::Unreachable);
     assert!(bench.is_quiet(QUICK.wait_max * 3).await);
@@ -270,7 +270,7 @@ async fn without_tor_people_hear_that_and_with_it_all_goes_on_at_once() {
     let relay = TestRelay::start().await;
     let tor = FakeTor::new(relay.socket);
     tor.behave(Manners::Lacks);
-    // A wait would outlast the test.
+    // The backoff would outlast the test.
     let times = Times { wait_min: Duration::from_secs(300), ..Times::THROUGH_TOR };
     let mut bench = Bench::new(through(&tor, times));
     let connect = RelayAction::Connect { address: relay.address.clone(), own: true };
@@ -346,7 +346,7 @@ async fn another_life_that_everybody_is_told_of_counts_when_nobody_has_the_old_o
     assert!(bench.is_quiet(Duration::from_millis(200)).await);
     assert_eq!(tor.streams().len(), 2, "the first has seen no other life");
     tor.streams()[0].cut();
-    // The machine hears of both, in whatever order.
+    // The state machine receives both, in either order.
     let both = [bench.next().await, bench.next().await];
     assert!(both.iter().any(|input| matches!(input, RelayInput::PullEnded { .. })), "{both:?}");
     let anew = |input: &RelayInput| match input {
@@ -387,7 +387,7 @@ async fn through_tor_nothing_insecure_is_spoken_to_whatever_the_user_allowed() {
     let address = called("relay.test", &relay);
     for (scheme, dialled) in [(Scheme::Http, 0), (Scheme::Https, 1)] {
         let tor = FakeTor::new(relay.socket);
-        // Nobody stands for its certificate.
+        // No trusted CA has signed its certificate.
         let (direct, _) = by_name(&relay, vec![(scheme, true)], RootCertStore::empty());
         let mut bench = Bench::new(Common { dialler: Box::new(tor.clone()), ..direct });
         bench.relays.apply(RelayAction::Connect { address: address.clone(), own: true });
@@ -406,19 +406,19 @@ async fn a_relays_onion_service_is_dialled_once_two_have_heard_of_it() {
     let (relay, tor, mut bench) = up(QUICK).await;
     let owners: Vec<Owner> = (1..=3).map(Owner::new).collect();
     for owner in &owners {
-        // The relay takes no proof that names another authority than it was asked for.
+        // The relay rejects a proof for an authority other than the dialled one.
         bench.pull(&relay.address, owner).await;
     }
     let dialled: Vec<_> = tor.streams().iter().map(|stream| stream.dialled.clone()).collect();
     let named = relay.address.authority();
     assert_eq!(dialled, [named.clone(), named.clone(), onion()]);
-    // The others come to it when they connect again, and not before.
+    // The other lanes switch to it only when they reconnect.
     assert_eq!(tor.open().len(), 3);
     tor.streams()[0].cut();
     assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
     bench.pull(&relay.address, &owners[0]).await;
     assert_eq!(tor.streams()[3].dialled, onion());
-    // It has gone: the relay's name leads there still.
+    // The onion service is gone, but the host name still works.
     tor.behave(Manners::RefusesOnions);
     tor.streams()[3].cut();
     assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));

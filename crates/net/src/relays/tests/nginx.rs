@@ -13,7 +13,7 @@ use super::faults::{called, test_roots, trusting};
 use super::support::{Always, Bench, Owner, PATIENCE, QUICK, TestRelay, common};
 use crate::relays::Common;
 
-/// What holds where the documented part says nothing else: it has to be enough by itself.
+/// The surrounding configuration. It is minimal, because the documented part must suffice.
 const AROUND: &str = "
     daemon off; master_process off; pid nginx.pid; error_log stderr;
     events { worker_connections 64; }
@@ -26,7 +26,7 @@ const AROUND: &str = "
         scgi_temp_path s;
 ";
 
-/// Ends when dropped.
+/// An nginx process, stopped on drop.
 struct Nginx {
     process: Child,
     socket: SocketAddr,
@@ -55,7 +55,7 @@ impl Nginx {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join("nginx.conf"), format!("{AROUND}{server}}}\n")).unwrap();
         drop(free);
-        // Where Debian puts it, and what a plain user's PATH leaves out.
+        // Debian installs it there, outside an ordinary user's PATH.
         let path = format!("{}:/usr/sbin", std::env::var("PATH").unwrap_or_default());
         let process = Command::new("nginx")
             .env("PATH", path)
@@ -96,7 +96,7 @@ async fn streams_stay_open_behind_nginx_however_long_and_large_they_are() {
     let mut bench = Bench::up(common, &address).await;
     bench.pull(&address, &owner).await;
     let mut sent = 0;
-    // Both ways, before and after a time in which nothing happens.
+    // Both directions, before and after an idle period.
     for _ in 0..2 {
         for _ in 0..100 {
             let (envelope, _) = owner.envelope();

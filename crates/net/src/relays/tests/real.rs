@@ -1,4 +1,4 @@
-//! Against a real relay.
+//! Tests against a real relay.
 
 use std::time::{Duration, Instant};
 
@@ -21,7 +21,7 @@ async fn an_envelope_goes_in_with_a_receipt_and_comes_out_once() {
     bench.pull(&relay.address, &owner).await;
     let (envelope, _) = owner.envelope();
     bench.deposit(key, &envelope, &owner.stamp(&envelope));
-    // The receipt and the envelope come on streams of their own.
+    // The receipt and the envelope arrive on separate streams.
     let (mut stored, mut pulled) = (None, None);
     while stored.is_none() || pulled.is_none() {
         match bench.next().await {
@@ -39,7 +39,7 @@ async fn an_envelope_goes_in_with_a_receipt_and_comes_out_once() {
     super::support::verify(&key, &receipt);
     assert_eq!(receipt.ids, [envelope.id()]);
     bench.relays.apply(RelayAction::Ack { relay: key, mailbox: owner.mailbox(), up_to: seq });
-    // Twice is once.
+    // Deposits are idempotent.
     bench.deposit(key, &envelope, &owner.stamp(&envelope));
     assert_eq!(bench.stored(key, 1).await, [envelope.id()]);
     let (next, _) = owner.envelope();
@@ -49,7 +49,7 @@ async fn an_envelope_goes_in_with_a_receipt_and_comes_out_once() {
     assert!(both.iter().any(|input| {
         matches!(input, RelayInput::Pulled { envelope, .. } if envelope == next.as_bytes())
     }));
-    // What was acknowledged before the end does not come again; the rest does.
+    // After a reconnect only unacknowledged envelopes are redelivered.
     bench.relays.apply(RelayAction::Disconnect(key));
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
     bench.pull(&relay.address, &owner).await;
@@ -75,7 +75,7 @@ async fn an_envelope_for_nobody_there_is_refused_with_the_clock_of_the_relay() {
 // req: RLY-84
 #[tokio::test]
 async fn a_stream_that_gives_way_to_others_is_no_loss_of_the_relay() {
-    /// Of one address, as relays have it.
+    /// The relay's limit per address.
     const STREAMS: usize = 64;
     let relay = TestRelay::start().await;
     let (key, owner, dialler) = (relay.address.key(), Owner::new(1), Always::new(relay.socket));
@@ -136,7 +136,7 @@ async fn cards_are_put_and_read_and_envelopes_purged() {
     bench.deposit(key, &purged, &owner.stamp(&purged));
     assert_eq!(bench.stored(key, 1).await, [purged.id()]);
     bench.relays.apply(RelayAction::Purge { relay: key, keys: vec![(mailbox, purge_key)] });
-    // Nothing answers a purge, so it is looked for until it has happened.
+    // A purge has no response, so poll until it has taken effect.
     bench.deposit(key, &kept, &owner.stamp(&kept));
     assert_eq!(bench.stored(key, 1).await, [kept.id()]);
     let began = Instant::now();
@@ -148,7 +148,7 @@ async fn cards_are_put_and_read_and_envelopes_purged() {
         if first == kept.id() {
             break;
         }
-        // Its other envelope may be on its way.
+        // Its other envelope may still be in flight.
         while !bench.is_quiet(Duration::from_millis(50)).await {}
     }
 }
@@ -161,9 +161,9 @@ async fn a_relay_that_was_killed_is_connected_with_again() {
     bench.pull(&address, &owner).await;
     let (folder, socket) = relay.kill().await;
     assert_eq!(bench.down().await, RelayDown::Unreachable);
-    // An order of before is not carried over.
+    // A command issued while disconnected is not carried over.
     bench.relays.apply(RelayAction::GetCard { relay: address.key(), mailbox: owner.mailbox() });
-    // It is not told again and again that nobody answers.
+    // Repeated failures are not reported again.
     assert!(bench.is_quiet(QUICK.wait_max * 3).await);
     let relay = TestRelay::start_at(folder, socket, None).await;
     assert!(matches!(bench.next().await, RelayInput::Up { .. }));
@@ -190,7 +190,7 @@ async fn the_newer_stream_of_a_mailbox_takes_its_place() {
         }
         other => panic!("{other:?}"),
     }
-    // The connection is up still.
+    // The connection is still up.
     first
         .relays
         .apply(RelayAction::GetCard { relay: relay.address.key(), mailbox: owner.mailbox() });

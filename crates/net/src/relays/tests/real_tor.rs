@@ -1,4 +1,4 @@
-//! Through a real Tor, on the private network.
+//! Tests through a real Tor on the private test network.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -17,7 +17,7 @@ use super::support::{Bench, Owner, TestRelay, common};
 use crate::relays::dial::{Dialling, Waiting};
 use crate::relays::{Common, Dialler, Times};
 
-/// Dials everything through a Tor that runs.
+/// Dials everything through a running Tor.
 struct RealTor(PortAddress);
 
 impl Dialler for RealTor {
@@ -50,14 +50,14 @@ impl Dialler for RealTor {
     }
 }
 
-/// The streams that lead to a relay: their numbers, circuits and targets, as Tor says.
+/// Returns the id, circuit and target of each stream to a relay, as reported by Tor.
 fn streams(control: &mut Control, targets: &[String]) -> Vec<(String, String, String)> {
     let lines = control.ask("GETINFO stream-status");
     let lines = lines.iter().map(|line| line.trim_start_matches("stream-status="));
     let streams = lines.filter_map(|line| {
         let words: Vec<&str> = line.split(' ').collect();
         let [id, "SUCCEEDED", circuit, target, ..] = words[..] else { return None };
-        // Through an exit the target names that, too.
+        // Through an exit, the target includes the exit's name too.
         let is_ours = targets.iter().any(|ours| target.ends_with(ours));
         is_ours.then(|| (id.to_owned(), circuit.to_owned(), target.to_owned()))
     });
@@ -97,11 +97,11 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     let before = streams(&mut control, &targets);
     let circuits: BTreeSet<_> = before.iter().map(|(_, circuit, _)| circuit).collect();
     assert_eq!((before.len(), circuits.len()), (4, 4), "{before:?}");
-    // The relay named its onion service to the first two.
+    // The relay advertised its onion service to the first two.
     let onions = before.iter().filter(|(_, _, target)| target.contains(".onion"));
     assert_eq!(onions.count(), 2, "{before:?}");
 
-    // Whoever can cut one connection sees nothing of the others.
+    // Cutting one connection has no visible effect on the others.
     control.ask(&format!("CLOSESTREAM {} 1", before[0].0));
     let mailbox = match bench.next().await {
         RelayInput::PullEnded { mailbox, why: PullEnd::Again, .. } => mailbox,
@@ -112,7 +112,7 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
     let owner = owners.iter().find(|owner| owner.mailbox() == mailbox).unwrap();
     bench.pull(&relay.address, owner).await;
 
-    // And everything arrives.
+    // All envelopes still arrive.
     let began = Instant::now();
     let key = relay.address.key();
     let envelopes: Vec<_> = (0..100).map(|_| owner.envelope().0).collect();

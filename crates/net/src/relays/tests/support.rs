@@ -1,4 +1,4 @@
-//! A relay that runs, and the engine's end of the driver.
+//! Test support: a running relay, and the engine's end of the driver.
 
 use std::io;
 use std::net::SocketAddr;
@@ -39,18 +39,18 @@ use crate::event::NetEvent;
 use crate::relays::dial::{Dialling, Waiting};
 use crate::relays::{Common, Dialler, Places, Relays, Times, Tls, Ways};
 
-/// Long enough for a slow machine; a test that waits so long has failed.
+/// A generous timeout, even for a slow host.
 pub(in crate::relays) const PATIENCE: Duration = Duration::from_secs(60);
-/// Things go wrong soon.
+/// Short timeouts, so that failures occur quickly.
 pub(in crate::relays) const QUICK: Times = Times {
     wait_min: Duration::from_millis(20),
     wait_max: Duration::from_millis(100),
     ..Times::USUAL
 };
-/// The relay of most tests.
+/// The secret key of the relay in most tests.
 pub(in crate::relays) const SECRET: [u8; 32] = [0x77; 32];
 
-/// A relay with a database file, in a runtime of its own that can be killed.
+/// A relay with a database file, on its own runtime so that it can be killed.
 pub(in crate::relays) struct TestRelay {
     runtime: Option<Runtime>,
     thread: Option<WriterThread>,
@@ -65,13 +65,13 @@ impl TestRelay {
         Self::start_at(folder, "127.0.0.1:0".parse().unwrap(), None).await
     }
 
-    /// With an onion service that leads to this socket.
+    /// Starts a relay with an onion service that leads to this socket.
     pub(in crate::relays) async fn start_behind(onion: Authority, socket: SocketAddr) -> Self {
         let folder = Arc::new(tempfile::tempdir().unwrap());
         Self::start_with(folder, socket, None, onion).await
     }
 
-    /// With a certificate for `relay.test`.
+    /// Starts a relay with a certificate for `relay.test`.
     pub(in crate::relays) async fn start_with_tls() -> Self {
         let tls = Path::new(env!("CARGO_MANIFEST_DIR")).join("../relay/tests/it/tls");
         let read = |name: &str| std::fs::read_to_string(tls.join(name)).unwrap();
@@ -123,7 +123,7 @@ impl TestRelay {
         Self { runtime, thread, socket, address, folder }
     }
 
-    /// Ends at once, in the middle of everything.
+    /// Kills the relay abruptly.
     pub(in crate::relays) async fn kill(mut self) -> (Arc<TempDir>, SocketAddr) {
         let (runtime, thread) = (self.runtime.take().unwrap(), self.thread.take().unwrap());
         let ending = tokio::task::spawn_blocking(move || {
@@ -143,7 +143,7 @@ impl Drop for TestRelay {
     }
 }
 
-/// Where its onion service is, as it says.
+/// Returns the onion address that the relay advertises.
 pub(in crate::relays) fn onion() -> Authority {
     Authority::new(RelayHost::Onion([0x99; 32]), 80).unwrap()
 }
@@ -156,7 +156,7 @@ pub(in crate::relays) fn address(authority: &Authority, key: RelayKey) -> RelayA
     RelayAddress::new(authority.host().clone(), authority.port(), key).unwrap()
 }
 
-/// Dials one socket, whatever the address says, and counts.
+/// A dialler that always connects to one socket and counts the dials.
 #[derive(Clone)]
 pub(in crate::relays) struct Always {
     pub(in crate::relays) socket: SocketAddr,
@@ -210,7 +210,7 @@ pub(in crate::relays) fn common(times: Times) -> Common {
     }
 }
 
-/// The engine's end.
+/// The engine's end of the driver.
 pub(in crate::relays) struct Bench {
     pub(in crate::relays) relays: Relays,
     pub(in crate::relays) inputs: mpsc::Receiver<NetEvent>,
@@ -225,7 +225,7 @@ impl Bench {
         Self { relays, inputs, gone }
     }
 
-    /// Connected with a relay.
+    /// Creates a bench that is connected to a relay.
     pub(in crate::relays) async fn up(common: Common, address: &RelayAddress) -> Self {
         let mut bench = Self::new(common);
         bench.connect(address).await;
@@ -238,7 +238,7 @@ impl Bench {
         assert!(matches!(up, RelayInput::Up { relay, .. } if relay == address.key()), "{up:?}");
     }
 
-    /// What the machine is told next.
+    /// Returns the next input for the state machine.
     pub(in crate::relays) async fn next(&mut self) -> RelayInput {
         loop {
             let input = timeout(PATIENCE, self.inputs.recv()).await.expect("something to happen");
@@ -249,7 +249,7 @@ impl Bench {
         }
     }
 
-    /// Whether nothing comes for a moment.
+    /// Returns true if nothing arrives within `moment`.
     pub(in crate::relays) async fn is_quiet(&mut self, moment: Duration) -> bool {
         timeout(moment, self.inputs.recv()).await.is_err()
     }
@@ -268,7 +268,7 @@ impl Bench {
         }
     }
 
-    /// Takes receipts until so many envelopes are stored.
+    /// Collects receipts until the given number of envelopes is stored.
     pub(in crate::relays) async fn stored(
         &mut self,
         key: RelayKey,
@@ -283,7 +283,7 @@ impl Bench {
         stored
     }
 
-    /// Proves a mailbox on a new stream.
+    /// Opens a pull stream and proves the mailbox.
     pub(in crate::relays) async fn pull(&mut self, address: &RelayAddress, owner: &Owner) {
         let (relay, mailbox) = (address.key(), owner.mailbox());
         self.relays.apply(RelayAction::Pull { relay, mailbox });
@@ -303,7 +303,7 @@ impl Bench {
         }
     }
 
-    /// The next envelope of a mailbox.
+    /// Returns the next pulled envelope.
     pub(in crate::relays) async fn pulled(&mut self) -> (u64, EnvelopeId) {
         match self.next().await {
             RelayInput::Pulled { seq, envelope, .. } => (seq, Envelope::id_of(&envelope)),
@@ -371,7 +371,7 @@ impl Owner {
         }
     }
 
-    /// A new envelope for them, and the key that purges it.
+    /// Returns a new envelope for this owner, with its purge key.
     pub(in crate::relays) fn envelope(&self) -> (Envelope, PurgeKey) {
         let key = PurgeKey::from_bytes(OsEntropy.bytes());
         let header = EnvelopeHeader {

@@ -1,5 +1,4 @@
-//! A Tor for the tests: connections that it says go through Tor, each of which can be cut and
-//! looked into.
+//! A fake Tor whose connections can be cut and inspected.
 
 use std::io;
 use std::net::SocketAddr;
@@ -22,10 +21,10 @@ pub(super) struct FakeTor(Arc<Inner>);
 
 struct Inner {
     relay: SocketAddr,
-    /// Where onion services lead; to the relay when it is not set.
+    /// The target of onion services. Defaults to the relay.
     onions: Mutex<Option<SocketAddr>>,
     streams: Mutex<Vec<Arc<TorStream>>>,
-    /// What becomes of the next connections.
+    /// The behaviour for new connections.
     manners: Mutex<Manners>,
     circuits: watch::Sender<u64>,
     works: watch::Sender<bool>,
@@ -36,7 +35,7 @@ pub(super) enum Manners {
     Connects,
     Refuses,
     RefusesOnions,
-    /// There is no Tor.
+    /// Tor is unavailable.
     Lacks,
 }
 
@@ -44,14 +43,14 @@ pub(super) enum Manners {
 pub(super) struct TorStream {
     pub(super) dialled: Authority,
     pub(super) credentials: Credentials,
-    /// What the node has said on it.
+    /// The bytes the node has sent.
     said: Mutex<Vec<u8>>,
     cut: Notify,
     open: watch::Sender<bool>,
 }
 
 impl TorStream {
-    /// Whether something about this mailbox was said.
+    /// Returns true if the node mentioned this mailbox.
     pub(super) fn names(&self, mailbox: &MailboxKey) -> bool {
         holds(&self.said.lock().unwrap(), mailbox.as_bytes())
     }
@@ -64,13 +63,13 @@ impl TorStream {
         self.cut.notify_one();
     }
 
-    /// Waits until it has ended, from whichever side.
+    /// Waits until either side closes the connection.
     pub(super) async fn ended(&self) {
         self.open.subscribe().wait_for(|open| !open).await.unwrap();
     }
 }
 
-/// Tells at once that the node has closed its end.
+/// A guard that signals as soon as the node closes its end.
 struct NodesEnd(Arc<TorStream>);
 
 impl Guard<DuplexStream> for NodesEnd {}
@@ -93,7 +92,7 @@ impl FakeTor {
         }))
     }
 
-    /// All that were ever made.
+    /// Returns all connections ever made.
     pub(super) fn streams(&self) -> Vec<Arc<TorStream>> {
         self.0.streams.lock().unwrap().clone()
     }
@@ -102,7 +101,7 @@ impl FakeTor {
         self.streams().into_iter().filter(|stream| stream.is_open()).collect()
     }
 
-    /// Those on which something about this mailbox was said.
+    /// Returns the connections that mentioned this mailbox.
     pub(super) fn about(&self, mailbox: &MailboxKey) -> Vec<Arc<TorStream>> {
         self.streams().into_iter().filter(|stream| stream.names(mailbox)).collect()
     }
@@ -112,7 +111,7 @@ impl FakeTor {
         self.0.works.send_replace(manners != Manners::Lacks);
     }
 
-    /// Somebody else is behind the onion services.
+    /// Redirects onion services to another server.
     pub(super) fn lead_onions_to(&self, other: SocketAddr) {
         *self.0.onions.lock().unwrap() = Some(other);
     }
@@ -179,7 +178,7 @@ impl Dialler for FakeTor {
     }
 }
 
-/// Both ways until one of them ends, with a copy of what the node says.
+/// Forwards both directions until one ends, recording what the node sends.
 async fn pass_on(node: DuplexStream, relay: TcpStream, said: &Mutex<Vec<u8>>) -> io::Result<()> {
     let (mut from_node, mut to_node) = tokio::io::split(node);
     let (mut from_relay, mut to_relay) = relay.into_split();

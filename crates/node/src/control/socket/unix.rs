@@ -1,4 +1,4 @@
-//! A socket in the profile's folder.
+//! A Unix socket in the profile directory.
 
 use std::fs::{self, Permissions};
 use std::io;
@@ -24,10 +24,10 @@ pub(in super::super) struct Listener {
 }
 
 impl Listener {
-    /// Makes the socket in `dir`, for its owner alone.
+    /// Creates the socket in `dir`, accessible only to its owner.
     ///
-    /// The caller holds the profile's lock: a socket that is already there was
-    /// left behind by a process that was killed, and is replaced.
+    /// The caller holds the profile lock, so an existing socket is stale, left by a killed process,
+    /// and is replaced.
     pub(in super::super) fn bind(dir: &Path) -> Result<Self, ControlError> {
         let path = dir.join(SOCKET_FILE);
         let failed = |error: io::Error| ControlError::Io { path: path.clone(), error };
@@ -37,7 +37,7 @@ impl Listener {
             Err(error) if error.kind() == io::ErrorKind::NotFound => {}
             Err(error) => return Err(failed(error)),
         }
-        // The folder is closed to others before the socket is in it.
+        // Restrict the directory before creating the socket in it.
         fs::set_permissions(dir, Permissions::from_mode(0o700)).map_err(failed)?;
         let name = SocketPath::in_folder(dir, SOCKET_FILE).map_err(failed)?;
         let listener = UnixListener::bind(name.path()).map_err(failed)?;
@@ -45,7 +45,7 @@ impl Listener {
         Ok(Self { listener, path })
     }
 
-    /// The next one who connects.
+    /// Accepts the next connection.
     pub(in super::super) async fn accept(&mut self) -> io::Result<Stream> {
         self.listener.accept().await.map(|(stream, _)| stream)
     }
@@ -53,7 +53,7 @@ impl Listener {
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        // A file that stays is replaced by the next start.
+        // A leftover file is replaced at the next start.
         let _gone = fs::remove_file(&self.path);
     }
 }
@@ -66,13 +66,13 @@ pub(in super::super) fn split(stream: Stream) -> (Reader, Writer) {
     stream.into_split()
 }
 
-/// Whether the other end of a socket belongs to the user of this process.
+/// Returns true if the peer runs as the same user as this process.
 pub(in super::super) fn is_owner(stream: &Stream) -> bool {
     let own = rustix::process::geteuid().as_raw();
     stream.peer_cred().is_ok_and(|peer| peer.uid() == own)
 }
 
-/// Says a line to somebody who is not served. Nothing was written to them, so there is room.
+/// Sends a line to a rejected client without blocking. The send buffer is still empty.
 pub(in super::super) fn say_at_once(stream: &Stream, line: &[u8]) -> io::Result<()> {
     rustix::net::send(stream, line, SendFlags::DONTWAIT)?;
     Ok(())

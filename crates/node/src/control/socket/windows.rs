@@ -1,8 +1,8 @@
-//! A named pipe. Its name is drawn anew at each start and stands in the profile's folder, which
-//! nobody else can read: so nobody can make one of that name first.
+//! A named pipe. Its name is random for each run and is stored in the profile directory, which
+//! other users cannot read, so they cannot squat on it.
 //!
-//! Others may open a pipe for reading when they find it in the list of all pipes. Whoever does
-//! not write is told nothing, and writing is for the owner alone.
+//! Other users can enumerate the pipe and open it for reading. A client that does not write
+//! receives nothing, and only the owner may write.
 
 use std::fs;
 use std::io;
@@ -21,17 +21,17 @@ use super::super::SOCKET_FILE;
 use super::super::server::ControlError;
 use crate::entropy::OsEntropy;
 
-/// The node's end. A program's is of another type, and so are its halves.
+/// The server end. The client end and its halves have different types.
 pub(in super::super) type Stream = NamedPipeServer;
 pub(in super::super) type Reader = ReadHalf<NamedPipeClient>;
 pub(in super::super) type Writer = WriteHalf<NamedPipeClient>;
 
-/// Every end of the pipe is in use (`ERROR_PIPE_BUSY`): the next is there in a moment.
+/// `ERROR_PIPE_BUSY`: all pipe instances are in use, and a new one follows shortly.
 const BUSY: i32 = 231;
-/// How long the next end is waited for.
+/// Timeout for a pipe instance to become available.
 const FREE_WITHIN: Duration = Duration::from_secs(2);
 
-/// The pipe, and the file that names it: removed when it is dropped.
+/// The pipe and the file that holds its name, which is removed on drop.
 pub(in super::super) struct Listener {
     name: String,
     next: NamedPipeServer,
@@ -39,8 +39,8 @@ pub(in super::super) struct Listener {
 }
 
 impl Listener {
-    /// The caller holds the profile's lock: a file that is already there was left behind by a
-    /// process that was killed, and is replaced.
+    /// Creates the pipe. The caller holds the profile lock, so an existing file is stale, left by a
+    /// killed process, and is replaced.
     pub(in super::super) fn bind(dir: &Path) -> Result<Self, ControlError> {
         let path = dir.join(SOCKET_FILE);
         let failed = |error: io::Error| ControlError::Io { path: path.clone(), error };
@@ -52,7 +52,7 @@ impl Listener {
         Ok(Self { name, next, path })
     }
 
-    /// The next one who connects.
+    /// Accepts the next connection.
     pub(in super::super) async fn accept(&mut self) -> io::Result<Stream> {
         self.next.connect().await?;
         let next = ServerOptions::new().create(&self.name)?;
@@ -62,7 +62,7 @@ impl Listener {
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        // A file that stays is replaced by the next start.
+        // A leftover file is replaced at the next start.
         let _gone = fs::remove_file(&self.path);
     }
 }
@@ -87,12 +87,12 @@ pub(in super::super) fn split<S: AsyncRead + AsyncWrite>(pipe: S) -> (ReadHalf<S
     tokio::io::split(pipe)
 }
 
-/// Whoever can write to the pipe, or has read its name, is.
+/// Always true: only the owner can write to the pipe or read the file with its name.
 pub(in super::super) const fn is_owner<S>(_: &S) -> bool {
     true
 }
 
-/// Says a line to somebody who is not served. Nothing was written to them, so there is room.
+/// Sends a line to a rejected client without blocking. The send buffer is still empty.
 pub(in super::super) fn say_at_once(stream: &Stream, line: &[u8]) -> io::Result<()> {
     stream.try_write(line).map(drop)
 }

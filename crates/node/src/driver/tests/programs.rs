@@ -1,4 +1,4 @@
-//! What programs in front of a person ask for.
+//! Requests made by user-facing clients.
 
 use serde_json::{Value as Json, json};
 use tortalk_keys::RelaySecret;
@@ -35,7 +35,7 @@ impl Bench {
             .unwrap()
     }
 
-    /// The process ends and starts with what is on the disk.
+    /// Returns true if the setting is in the file, and so survives a restart.
     fn is_kept(&self, key: &str) -> bool {
         self.file().lines().any(|line| line.starts_with(key))
     }
@@ -91,18 +91,18 @@ fn what_can_hold_at_once_does_and_all_else_waits_for_a_start() {
     let peers = json!(["192.0.2.7:45454", "[2001:db8::7]:1"]);
     assert_eq!(bench.set("network.peers", peers).peers.len(), 2);
     assert!(bench.set("network.peers", Json::Null).restart, "the port is still another");
-    // As it was at the start: nothing waits any more.
+    // Back at the startup values, no restart is needed.
     assert!(!bench.set("network.tcp_port", Json::Null).restart);
     assert!(!bench.set("network.visibility", Json::Null).restart);
     assert_eq!(bench.node.engine.core().config().visibility, Visibility::Everyone);
     assert!(!bench.set("user.username", Json::Null).restart);
     assert_eq!(bench.node.engine.core().config().name, "");
     assert!(bench.is_kept("carry = false") && bench.is_kept("read_receipts = true"));
-    // The older requests for the same leave nothing to wait for either.
+    // The older equivalent requests need no restart either.
     bench.ask(Request::SetName { name: "me".into() }).unwrap();
     bench.ask(Request::Visibility { value: Visible::Nobody }).unwrap();
     assert!(!bench.settings(Request::Settings).restart);
-    // What somebody writes by hand waits for the next start, whatever it is.
+    // Any manual edit of the file needs a restart.
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     std::fs::write(file, bench.file().replace("carry = false", "carry = true")).unwrap();
     assert!(bench.settings(Request::Settings).restart);

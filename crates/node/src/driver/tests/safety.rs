@@ -1,4 +1,4 @@
-//! Safety, as it is shown and switched.
+//! Reporting and switching Safety.
 
 use std::fs;
 
@@ -17,7 +17,7 @@ use crate::control::protocol::{self, Safety, TorLine, TorState, Way, WayTo, Whic
 use crate::discovery::interfaces::{Interface, InterfaceKind};
 use crate::discovery::networks::{Attached, Gateway, Networks};
 
-/// Who opens the connections of a bench: this test.
+/// The test's stand-in for the egress.
 struct Outlet {
     wanted: watch::Receiver<Wanted>,
     shown: watch::Sender<Shown>,
@@ -44,7 +44,7 @@ impl Bench {
         Settings::load(&file).unwrap().server.safety_mode
     }
 
-    /// What listeners heard of it.
+    /// Returns the Safety events emitted to subscribers.
     fn heard(&mut self) -> Vec<Safety> {
         let (driver, core) = self.node.engine.parts_mut();
         driver.look_after_safety(core);
@@ -136,7 +136,7 @@ fn tor_is_working_when_it_says_so_and_nothing_before_that_is() {
         ..TorLine::default()
     };
     assert_eq!(line(State::Working { which }), working);
-    // It does not say so, and nothing has shown it.
+    // Tor does not report its status, and no connection has proved it.
     let socks = PortAddress::Unix("/run/tor/socks".into());
     let unproved = State::Starting { percent: 0, held_up: Some(HeldUp::Unproved { socks }) };
     let starting = TorLine {
@@ -185,7 +185,7 @@ fn each_connection_says_which_way_it_goes() {
 
     outlet.shown.send_modify(|shown| shown.on = true);
     assert_eq!(ways(WayTo::Relay), of_relays([Way::Tor, Way::Network, Way::Onion]));
-    // The relay has said that it is an onion service, too.
+    // The relay has also advertised an onion service.
     let adopted = own_relays(&Settings::parse("[server]\nurl = \"https://relay.test:1\"").unwrap());
     let authority = adopted[0].authority.clone();
     outlet.shown.send_modify(|shown| shown.relays = [(authority, Way::Onion)].into());
@@ -214,7 +214,7 @@ fn the_older_way_to_switch_is_the_same_and_needs_no_new_start() {
     assert!(outlet.wanted.borrow().on);
     assert_eq!(set(json!(null)), (false, false));
     assert!(!outlet.wanted.borrow().on);
-    // Where nobody follows, it takes one.
+    // Without an egress listening, a restart is needed.
     drop(outlet.wanted);
     assert_eq!(set(json!(true)), (true, true));
 }
@@ -239,7 +239,7 @@ fn who_wants_safety_has_it_though_it_cannot_be_written_down() {
         refused.message
     );
     assert!(outlet.wanted.borrow().on);
-    // To be less safe than the file says has to be written first.
+    // Switching Safety off must be persisted first.
     let refused = bench.ask(Request::SetSafety { on: false }).unwrap_err();
     assert!(refused.message.contains("did you mean `safety_mode`?"), "{}", refused.message);
     assert!(outlet.wanted.borrow().on);

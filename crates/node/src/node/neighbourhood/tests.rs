@@ -9,7 +9,7 @@ use crate::discovery::beacon::{BeaconSender, Beacons};
 use crate::profile::{self, Argon2Cost, NewProfile};
 use crate::{Node, NodeOptions};
 
-/// Nothing here takes longer, also on a machine that is busy.
+/// A generous timeout, even for a busy host.
 const DEADLINE: Duration = Duration::from_secs(30);
 
 async fn start(dir: &TempDir) -> Node {
@@ -33,7 +33,7 @@ async fn instance(node: &Node) -> String {
     }
 }
 
-/// What the next beacon says that comes in at the other end of the cable.
+/// Returns the instance id of the next beacon received at the other end of the veth pair.
 async fn heard(events: &mut mpsc::Receiver<DiscoveryEvent>) -> String {
     let hearing = async {
         loop {

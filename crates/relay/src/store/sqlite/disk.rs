@@ -1,14 +1,13 @@
-//! The disk that a store is on, and what is to stay free of it.
+//! Free space and the reserve on the store's disk.
 
 use std::path::Path;
 
-/// Stays free at most: as much as two large transactions need, once in the log
-/// and once in the file.
+/// Maximum reserve: the space for two large transactions, each in both the WAL and the file.
 const RESERVE_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// Of a small disk one part in so many stays free.
+/// On a small disk, the reserve is its size divided by this.
 const RESERVE_SHARE: u64 = 8;
 
-/// How it stands with a disk.
+/// A disk's free space and reserve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Disk {
     free: u64,
@@ -16,14 +15,14 @@ pub(super) struct Disk {
 }
 
 impl Disk {
-    /// One of which nothing is known: it is used until it is full.
+    /// A disk of unknown size, which is used until it is full.
     const UNKNOWN: Self = Self { free: u64::MAX, reserve: 0 };
 
-    /// The disk with this file.
+    /// Queries the disk that holds this file.
     #[cfg(unix)]
     pub(super) fn below(path: &Path) -> Self {
         match rustix::fs::statvfs(path) {
-            // Some file systems do not know their size.
+            // Some file systems do not report their size.
             Ok(disk) if disk.f_blocks > 0 => {
                 let size = disk.f_blocks.saturating_mul(disk.f_frsize);
                 let reserve = RESERVE_BYTES_MAX.min(size / RESERVE_SHARE);
@@ -33,13 +32,14 @@ impl Disk {
         }
     }
 
-    /// The disk with this file.
+    /// Queries the disk that holds this file.
     #[cfg(not(unix))]
     pub(super) const fn below(_: &Path) -> Self {
         Self::UNKNOWN
     }
 
-    /// What may still be used, in bytes, when so many more are free in the file.
+    /// Returns the usable bytes above the reserve, given `in_file` free bytes inside the database
+    /// file.
     pub(super) const fn above_reserve(self, in_file: u64) -> u64 {
         self.free.saturating_add(in_file).saturating_sub(self.reserve)
     }

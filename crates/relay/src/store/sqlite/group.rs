@@ -1,4 +1,4 @@
-//! One transaction.
+//! A SQLite write transaction.
 
 use rusqlite::{Transaction, params};
 use tortalk_model::{Envelope, EnvelopeId, MailboxKey, PurgeHash, UnixMillis};
@@ -10,16 +10,15 @@ use super::{all, one, run, time, totals};
 use crate::rules::quota::{Class, DepositKey, Held, Mailbox};
 use crate::store::{Group, MailboxId, Room, Row, StoreError, StoredCard, Sums, Totals};
 
-/// Where the purge hash lies in an envelope's bytes, counted from one.
+/// One-based offset of the purge hash in an envelope's bytes.
 const PURGE_HASH_AT: i64 = 52;
-/// What the file may have besides what all mailboxes may hold: drops, ids that
-/// are remembered, and pages that are not full.
+/// File size allowed beyond the total quota, for drops, tombstones and partly filled pages.
 const FILE_BYTES_MORE: u64 = 64 * 1024 * 1024;
 
 pub(super) struct SqliteGroup<'c> {
     transaction: Transaction<'c>,
     disk: Disk,
-    /// The number of the next row of content, once one was written.
+    /// The id of the next content row, once one has been written.
     next_row: Option<i64>,
 }
 
@@ -28,7 +27,7 @@ impl<'c> SqliteGroup<'c> {
         Self { transaction, disk, next_row: None }
     }
 
-    /// A number for a row of content that no row has had.
+    /// Allocates a content row id that has never been used.
     fn take_row(&mut self) -> Result<i64, StoreError> {
         let row = match self.next_row {
             Some(row) => row,
@@ -39,7 +38,8 @@ impl<'c> SqliteGroup<'c> {
         Ok(row)
     }
 
-    /// Deletes the bytes of a mailbox's envelopes above `after` up to `up_to`.
+    /// Deletes the content of a mailbox's envelopes from `after` (exclusive) to `up_to`
+    /// (inclusive).
     fn delete_content(&self, id: i64, after: i64, up_to: i64) -> Result<usize, StoreError> {
         run(
             &self.transaction,
@@ -339,12 +339,12 @@ impl Group for SqliteGroup<'_> {
         if let Some(next) = self.next_row {
             run(&self.transaction, "UPDATE relay SET next_row = ?1", [next])?;
         }
-        // Taken back when it is dropped, where it fails.
+        // If this fails, dropping the transaction rolls it back.
         run(&self.transaction, "COMMIT", []).map(drop)
     }
 }
 
-/// A mailbox from the columns that `find` and `load` name.
+/// Decodes a mailbox from the columns that `find` and `load` select.
 fn mailbox(row: &rusqlite::Row<'_>) -> rusqlite::Result<Mailbox> {
     let deposit_key = match row.get_ref(1)? {
         rusqlite::types::ValueRef::Null => None,

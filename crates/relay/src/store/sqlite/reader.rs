@@ -1,4 +1,4 @@
-//! Reading beside the writer.
+//! Reads that run concurrently with the writer.
 
 use rusqlite::{Connection, params};
 use tortalk_model::{Epoch, MailboxKey};
@@ -9,7 +9,7 @@ use super::values::{array, card, number, signed, wrong};
 use super::{one, totals};
 use crate::store::{Queued, Reader, StoreError, StoredCard, Totals};
 
-/// Reads the database. Each call sees what is committed when it begins.
+/// Reads the database. Each call sees the data committed when it starts.
 #[derive(Debug)]
 pub struct SqliteReader {
     connection: Connection,

@@ -1,4 +1,4 @@
-//! What Tor does at its end of an onion service, without a Tor network.
+//! Mock of Tor's side of an onion service; needs no Tor network.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -6,8 +6,8 @@ use tokio::io::{AsyncWriteExt as _, copy_bidirectional};
 use tokio::net::{TcpListener, UnixStream};
 use tortalk_tor::PortAddress;
 
-/// Takes connections and hands them over with the line that names their circuit, which is the
-/// last byte of the address that they come from.
+/// Accepts connections and forwards them with a PROXY header. The circuit id is the last byte of
+/// the source address.
 pub(crate) async fn hand_over(to: PortAddress) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("bound");
@@ -17,7 +17,7 @@ pub(crate) async fn hand_over(to: PortAddress) -> SocketAddr {
             let mut relay = connect(&to).await;
             tokio::spawn(async move {
                 let _nodelay = client.set_nodelay(true);
-                // Either end may be gone already.
+                // Either side may have disconnected.
                 let _gone = relay.write_all(line(from.octets()[3].into()).as_bytes()).await;
                 let _gone = copy_bidirectional(&mut client, &mut relay).await;
             });
@@ -26,13 +26,13 @@ pub(crate) async fn hand_over(to: PortAddress) -> SocketAddr {
     address
 }
 
-/// Goes where Tor goes.
+/// Connects to the socket that Tor would connect to.
 pub(crate) async fn connect(to: &PortAddress) -> UnixStream {
     let PortAddress::Unix(path) = to else { panic!("no socket: {to:?}") };
     UnixStream::connect(path).await.expect("a relay that listens")
 }
 
-/// As Tor writes it.
+/// Returns the PROXY header in Tor's format.
 pub(crate) fn line(circuit: u32) -> String {
     let (high, low) = (circuit >> 16, circuit & 0xffff);
     format!("PROXY TCP6 fc00:dead:beef:4dad::{high:x}:{low:x} ::1 {low} 8443\r\n")

@@ -1,4 +1,4 @@
-//! What a client does, in a few lines.
+//! A minimal relay client.
 
 use tokio::sync::mpsc;
 use tokio::time::timeout;
@@ -16,7 +16,7 @@ use tortalk_rpc::{
 
 use super::{Client, Owner, PATIENCE, TestRelay};
 
-/// An open stream of deposits.
+/// An open deposit stream.
 pub(crate) struct SyncStream {
     pub(crate) requests: Option<mpsc::Sender<v1::SyncRequest>>,
     pub(crate) answers: Streaming<v1::SyncResponse>,
@@ -51,11 +51,11 @@ impl SyncStream {
 
     pub(crate) async fn send_message(&self, request: v1::SyncRequest) {
         let requests = self.requests.as_ref().expect("not closed");
-        // A stream that has ended says so in its answers.
+        // A closed stream is reported on the response side.
         let _ended = requests.send(request).await;
     }
 
-    /// The next answer, its receipt verified.
+    /// Returns the next response, after verifying its receipt.
     pub(crate) async fn answer(&mut self) -> Result<Option<SyncAnswer>, tonic::Status> {
         let message =
             timeout(PATIENCE, self.answers.message()).await.expect("an answer in time")?;
@@ -73,7 +73,7 @@ impl SyncStream {
         Ok(Some(answer))
     }
 
-    /// Answers until so many envelopes are answered.
+    /// Reads responses until `count` envelopes have an outcome.
     pub(crate) async fn outcomes(&mut self, count: usize) -> Vec<(EnvelopeId, Said)> {
         let mut said = Vec::new();
         while said.len() < count {
@@ -84,12 +84,12 @@ impl SyncStream {
         said
     }
 
-    /// Ends this side.
+    /// Closes the sending side.
     pub(crate) fn close(&mut self) {
         self.requests = None;
     }
 
-    /// The status with which the relay ends the stream.
+    /// Returns the status code the relay ends the stream with.
     pub(crate) async fn status(&mut self) -> Code {
         loop {
             match self.answer().await {
@@ -101,7 +101,7 @@ impl SyncStream {
     }
 }
 
-/// What a relay said of one envelope.
+/// The relay's response to one deposited envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Said {
     Stored,
@@ -117,7 +117,7 @@ pub(crate) fn said_in(answer: &SyncAnswer) -> Vec<(EnvelopeId, Said)> {
     stored.chain(duplicates).chain(refused).collect()
 }
 
-/// Leaves envelopes, one after the other, and returns what was said.
+/// Deposits envelopes in order and returns the outcomes.
 pub(crate) async fn deposit(
     test: &TestRelay,
     items: &[(Envelope, Vec<u8>)],
@@ -136,7 +136,7 @@ pub(crate) async fn deposit(
     said
 }
 
-/// An owner's open stream.
+/// An owner's open pull stream.
 pub(crate) struct PullStream {
     pub(crate) requests: Option<mpsc::Sender<v1::PullRequest>>,
     answers: Streaming<v1::PullResponse>,
@@ -145,7 +145,7 @@ pub(crate) struct PullStream {
 }
 
 impl PullStream {
-    /// Opens a stream and takes the challenge.
+    /// Opens a stream and reads the challenge.
     pub(crate) async fn challenge(client: &mut Client) -> Result<Self, tonic::Status> {
         let (requests, receiver) = mpsc::channel(1_024);
         let answers = client.pull(ReceiverStream::new(receiver)).await?.into_inner();
@@ -160,7 +160,7 @@ impl PullStream {
         }
     }
 
-    /// Proves a mailbox on a new stream.
+    /// Opens a stream and proves ownership of a mailbox.
     pub(crate) async fn open(test: &TestRelay, client: &mut Client, owner: &Owner) -> Self {
         let mut stream = Self::challenge(client).await.expect("a stream is taken");
         let proof = proof(owner, test.key, &test.authority, stream.challenge);
@@ -180,7 +180,7 @@ impl PullStream {
         self.send(PullStep::Ack(PullAck { epoch: self.epoch, up_to })).await;
     }
 
-    /// The next message.
+    /// Returns the next message.
     pub(crate) async fn next(&mut self) -> Result<PullAnswer, tonic::Status> {
         let message =
             timeout(PATIENCE, self.answers.message()).await.expect("a message in time")?;
@@ -188,7 +188,7 @@ impl PullStream {
         Ok(PullAnswer::try_from(message).expect("a well-formed message"))
     }
 
-    /// So many envelopes, with their sequences.
+    /// Reads `count` envelopes, with their sequence numbers.
     pub(crate) async fn envelopes(&mut self, count: usize) -> Vec<(u64, EnvelopeId)> {
         let mut found = Vec::new();
         while found.len() < count {
@@ -202,13 +202,13 @@ impl PullStream {
         found
     }
 
-    /// Ends this side, and returns what came before the end and the reason.
+    /// Closes the sending side, and returns the remaining envelopes and the end reason.
     pub(crate) async fn close(mut self) -> (Vec<(u64, EnvelopeId)>, PullEndReason) {
         self.requests = None;
         self.end().await.expect("an end in order")
     }
 
-    /// What came before the end, and the reason for it.
+    /// Reads to the end of the stream, and returns the remaining envelopes and the end reason.
     pub(crate) async fn end(
         &mut self,
     ) -> Result<(Vec<(u64, EnvelopeId)>, PullEndReason), tonic::Status> {
@@ -257,7 +257,7 @@ pub(crate) async fn register(test: &TestRelay, owner: &Owner) {
     assert_eq!(stream.close().await, (Vec::new(), PullEndReason::Closed));
 }
 
-/// Fetches everything that is held, acknowledges it, and closes.
+/// Fetches all stored envelopes, acknowledges them, and closes the stream.
 pub(crate) async fn fetch(test: &TestRelay, owner: &Owner, count: usize) -> Vec<(u64, EnvelopeId)> {
     let mut client = test.client().await;
     let mut stream = PullStream::open(test, &mut client, owner).await;

@@ -1,5 +1,5 @@
-//! Small disks, as mounts. Where mounting is not permitted the tests say so on stderr, and
-//! fail where every test has to run (`CI=true`).
+//! Small mounted file systems. If mounting is not permitted, the tests report a skip on stderr, or
+//! fail if `CI=true`.
 
 use std::env;
 use std::fs::OpenOptions;
@@ -7,7 +7,7 @@ use std::io::{self, Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// A small file system that goes away with this value.
+/// A small file system that is unmounted on drop.
 pub(crate) struct Disk(tempfile::TempDir);
 
 impl Disk {
@@ -20,7 +20,7 @@ impl Disk {
         }
         let why = "mounting a tmpfs is not permitted here";
         assert_ne!(env::var("CI").as_deref(), Ok("true"), "{test}: {why}");
-        // The harness would keep what the print macros write.
+        // The test harness would capture the output of the print macros.
         writeln!(io::stderr(), "SKIPPED: {test}: {why}").expect("stderr is open");
         None
     }
@@ -29,7 +29,7 @@ impl Disk {
         self.0.path()
     }
 
-    /// Somebody else takes the space, all but so many bytes. Returns the file that has it.
+    /// Fills the disk with a ballast file until `left` bytes remain. Returns the file's path.
     pub(crate) fn fill(&self, left: u64) -> PathBuf {
         let path = self.path().join("ballast");
         let file = OpenOptions::new().create(true).append(true).open(&path);
@@ -47,7 +47,7 @@ impl Disk {
 
 impl Drop for Disk {
     fn drop(&mut self) {
-        // Lazily: a store of a failed test may still be open.
+        // Unmount lazily: a failed test may have left its store open.
         let _gone = Command::new("umount").arg("-l").arg(self.path()).status();
     }
 }

@@ -1,4 +1,4 @@
-//! A Tor of this program's own, from its start to its end.
+//! Lifecycle of a private Tor.
 
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
@@ -10,7 +10,7 @@ use crate::private::bridges::Bridges;
 use crate::private::folder::Folder;
 use crate::state::Missing;
 
-/// Set in a copy of the test program that is killed: the folder of its Tor.
+/// Environment variable with the Tor directory, set in the child test process that gets killed.
 const VICTIM: &str = "TORTALK_TEST_TOR_FOLDER";
 
 fn mode(path: &Path) -> u32 {
@@ -84,7 +84,7 @@ async fn two_never_start_tor_in_one_folder() {
     assert_ne!(place.pid().await, pid);
 }
 
-/// What names the control port is read as soon as it is there.
+/// The control port file is read as soon as it exists.
 // req: TOR-30
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
@@ -102,7 +102,7 @@ async fn what_an_earlier_tor_left_is_not_taken_for_this_one() {
     assert!(stranger.accept().is_err(), "somebody else was taken for Tor");
 }
 
-/// The port moves whenever Tor's network is switched off and on.
+/// The port changes whenever Tor's network is disabled and enabled.
 // req: TOR-33
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
@@ -114,7 +114,7 @@ async fn a_port_that_moves_is_found_again() {
     let Way::Here { socks: before, control: Some(control) } = tor.0.way.borrow().clone() else {
         panic!("it has ports");
     };
-    // Somebody is on the old port, so that Tor finds another one.
+    // Occupy the old port, so that Tor picks another.
     control.ask("SETCONF DisableNetwork=1".to_owned()).await.expect("a private Tor does so");
     let PortAddress::Tcp(address) = &before else { panic!("on loopback") };
     let _taken = TcpListener::bind(address).expect("Tor has left it");
@@ -141,7 +141,7 @@ async fn it_ends_with_the_last_handle() {
     pid.gone(Duration::from_secs(5)).await;
 }
 
-/// Only a copy of the test program that is killed does anything here.
+/// Does nothing except in the child test process that gets killed.
 #[tokio::test]
 async fn victim() {
     let Some(folder) = std::env::var_os(VICTIM).map(PathBuf::from) else { return };
@@ -191,7 +191,7 @@ async fn it_ends_when_this_program_is_killed() {
     pid.gone(Duration::from_secs(2)).await;
 }
 
-/// Tor looks every 15 s whether its owner is there, until it is taken over.
+/// Until ownership is taken, Tor checks for its owner process every 15 s.
 // req: TOR-31
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
@@ -208,7 +208,7 @@ async fn it_ends_when_this_program_is_killed_at_its_start() {
     pid.gone(Duration::from_secs(20)).await;
 }
 
-/// Somebody changes their mind twice.
+/// The user switches Tor off and on again.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_is_ending_is_waited_for() {
@@ -250,14 +250,14 @@ async fn one_that_died_is_started_again() {
     reaches_echo(&tor, network).await;
 }
 
-/// It takes connections still, and says nothing.
+/// A hung Tor still accepts connections but never replies.
 // req: TOR-32
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_hangs_is_ended_and_started_again() {
     let Some(network) = TorNetwork::shared() else { return };
     let place = Place::new(network);
-    // A busy machine answers within that.
+    // Long enough even for a busy host.
     let times = Times { answer: Duration::from_secs(4), ..Times::USUAL };
     let tor = place.start_with(system(), times);
     until_working(&tor).await;
@@ -291,7 +291,8 @@ async fn one_that_does_not_start_is_tried_after_longer_and_longer_waits() {
     assert_eq!(Times::USUAL.again, [1, 60].map(Duration::from_secs));
 }
 
-/// Two minutes in short: Tor and this program are stopped for longer than any answer may take.
+/// Simulates a two-minute suspend: Tor and this process are stopped for longer than the reply
+/// timeout.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_machine_that_slept_goes_on_with_the_same_tor() {
@@ -308,7 +309,7 @@ async fn a_machine_that_slept_goes_on_with_the_same_tor() {
     for process in [&program, &pid] {
         process.signal("-CONT");
     }
-    // Longer than it takes until a Tor that owes an answer is ended.
+    // Longer than the timeout after which an unresponsive Tor is stopped.
     time::sleep(Duration::from_secs(4)).await;
     assert_eq!(control.info("process/pid").await.as_deref(), Ok(pid.0.as_str()));
     child.kill().expect("it is ours");

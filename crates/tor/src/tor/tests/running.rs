@@ -1,4 +1,4 @@
-//! A Tor that runs already, and what is none.
+//! An already running Tor, and servers that are not Tor.
 
 use std::net::SocketAddr;
 
@@ -9,7 +9,7 @@ use super::*;
 use crate::control::ControlError;
 use crate::state::{HeldUp, Missing};
 
-/// A machine that has no `tor` program, and these ports.
+/// Returns a system with these ports and no `tor` binary.
 fn machine(socks: &[SocketAddr], control: &[SocketAddr]) -> System {
     let ports = |ports: &[SocketAddr]| ports.iter().copied().map(PortAddress::Tcp).collect();
     let programs = Programs::default();
@@ -21,7 +21,7 @@ fn with(system: System) -> Tor {
     Tor::start_with(place.options(), system, Times::USUAL)
 }
 
-/// Something that listens and is no Tor.
+/// Starts a server that is not Tor.
 async fn stranger() -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = listener.local_addr().expect("it is bound");
@@ -45,7 +45,7 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
     until(&tor, |state| *state == State::Working { which: which.clone() }).await;
     reaches_echo(&tor, network).await;
     tor.stop().await;
-    // It is not ours to end.
+    // We must not have stopped it.
     let again = with(machine(&[network.socks()], &[]));
     let has_control = |state: &State| match state {
         State::Working { which: Which::Running { control, .. } } => Some(*control),
@@ -59,7 +59,7 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
     );
 }
 
-/// Without a relay there is no stream that could show it.
+/// Without a relay, no stream can prove that it works.
 // req: TOR-26
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
@@ -75,8 +75,8 @@ async fn one_that_nobody_knows_anything_of_is_said_to_be_so() {
     until(&tor, |state| matches!(state, State::Working { .. })).await;
 }
 
-/// What Tails and Whonix have before the control port: it lets everybody in, and few commands
-/// through.
+/// Starts a control port filter like those of Tails and Whonix, which needs no authentication and
+/// allows few commands.
 async fn filter(network: &'static TorNetwork) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = listener.local_addr().expect("it is bound");
@@ -108,7 +108,7 @@ async fn a_filter_before_the_control_port_is_lived_with() {
     let Some(network) = TorNetwork::shared() else { return };
     let control = filter(network).await;
     let place = Place::with("");
-    // It does not say whose port it is: that has to be known.
+    // The filter does not reveal its SOCKS port, so the control port must be configured.
     for (named, has_control) in [(Some(PortAddress::Tcp(control)), true), (None, false)] {
         let options = Options { control: named, ..place.options() };
         let machine = machine(&[network.socks()], &[control]);
@@ -159,12 +159,12 @@ async fn what_the_settings_name_is_tor_or_nothing_is() {
     .await;
 }
 
-/// Nothing is even said to a port that is on no network of the user's choice.
+/// Nothing is sent to a port on an untrusted network.
 // req: TOR-23
 #[tokio::test]
 async fn what_the_settings_name_is_on_this_machine_or_trusted() {
     let mut socks = stranger().await;
-    // An address that is none: the system takes it for this machine.
+    // The OS treats the unspecified address as this host.
     socks.set_ip(std::net::Ipv4Addr::UNSPECIFIED.into());
     let named = |near| Options { socks: Some(PortAddress::Tcp(socks)), near, ..Options::default() };
     let tor = Tor::start_with(named(Near::default()), system(), Times::USUAL);

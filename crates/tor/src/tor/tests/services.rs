@@ -1,4 +1,4 @@
-//! Onion services, and who reaches them.
+//! Onion services and client authorisation.
 
 use std::net::SocketAddr;
 
@@ -9,7 +9,7 @@ use x25519_dalek::{PublicKey, StaticSecret};
 use super::*;
 use crate::onion_name;
 
-/// Somebody with a client key.
+/// A user with a client key.
 struct Person(Zeroizing<[u8; 32]>);
 
 impl Person {
@@ -20,7 +20,7 @@ impl Person {
 
 const PORT: u16 = 45454;
 
-/// Each test has a name of its own: of two services with one name the directories keep one.
+/// Each test uses its own address, because directories keep only one service per address.
 fn service(name: u8, target: SocketAddr, people: &[&Person]) -> Service {
     Service {
         seed: Zeroizing::new([name; 32]),
@@ -43,8 +43,7 @@ fn onion(public: &[u8; 32]) -> Destination {
     Destination { host: onion_name::of_key(public), port: PORT }
 }
 
-/// Connects as this person. Of new circuits about one in two hundred fails, so that one more
-/// try is theirs.
+/// Connects as this user. Retries once, because about one new circuit in two hundred fails.
 async fn dial(tor: &Tor, to: &Destination, person: &Person) -> Result<Stream, ConnectError> {
     let credentials = Credentials::draw();
     match tor.connect_as(to, &credentials, &person.0).await {
@@ -79,7 +78,7 @@ async fn whom_the_service_knows_can_change_while_others_go_on() {
     tor.offer(Some(service(1, network.echo(), &[&ann, &eve])));
     until_announced(&tor).await;
     assert_eq!(is_up(&tor).await, public);
-    // What others have seen of the service is forgotten with their keys.
+    // Clear the client's cached state of the service, along with its keys.
     away.control().await.ask("SIGNAL NEWNYM".to_owned()).await.expect("a private Tor does so");
     let removed = dial(&others, &to, &bob).await;
     assert_eq!(removed.expect_err("he was taken out"), ConnectError::NotAllowed);
@@ -95,7 +94,7 @@ async fn whom_the_service_knows_can_change_while_others_go_on() {
     assert!(!tor.is_service_found().await);
 }
 
-/// Others may use the same Tor, and look at what it knows.
+/// Other users of a shared Tor can inspect its state.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_tor_of_others_keeps_no_client_key() {
@@ -182,7 +181,7 @@ async fn the_key_of_a_service_is_nowhere_on_the_disk() {
         for secret in secrets {
             let encoded = BASE64.encode(secret);
             let has = holds(&bytes, secret)
-                // The last letters depend on what comes behind.
+                // The last characters depend on the following bytes.
                 || text.contains(&encoded[..40]);
             assert!(!has, "{} has a secret", path.display());
         }
@@ -197,14 +196,14 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
         if path.is_dir() {
             files(&path)
         } else {
-            // A socket cannot be read, and what is gone by now tells nothing.
+            // Skip sockets and files that have since been removed.
             fs::read(&path).map(|bytes| (path, bytes)).into_iter().collect()
         }
     };
     paths.flat_map(read).collect()
 }
 
-/// What a relay does: everybody may come, and each circuit has an address of its own.
+/// A relay's setup: no client authorisation, and a distinct source address per circuit.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_kept_service_has_its_name_over_restarts_and_tells_circuits_apart() {

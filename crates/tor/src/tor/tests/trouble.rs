@@ -1,9 +1,9 @@
-//! Why a Tor does not get on, in terms that people can act on.
+//! The user-facing reasons for a stalled Tor.
 
 use super::*;
 use crate::state::{HeldUp, Missing};
 
-/// Waits until it is known what holds Tor up.
+/// Waits until the reason for the stall is known.
 async fn held_up(tor: &Tor) -> HeldUp {
     let held = |state: &State| match state {
         State::Starting { held_up, .. } => held_up.clone(),
@@ -12,10 +12,10 @@ async fn held_up(tor: &Tor) -> HeldUp {
     held(&until(tor, |state| held(state).is_some()).await).expect("looked at")
 }
 
-/// The network as it is seen by one who is kept from all of its relays.
+/// Returns the network's configuration with all relays unreachable.
 fn shut(network: &TorNetwork) -> String {
     let join = fs::read_to_string(network.join()).expect("the network runs");
-    // Port 1 of this machine: nobody listens there.
+    // Nothing listens on local port 1.
     let shut = |line: &str| -> String {
         let port = |word: &str| match word.split_once('=') {
             Some(("orport", _)) => "orport=1".to_owned(),
@@ -49,7 +49,7 @@ async fn a_network_without_tor_is_named_and_tried_for_ever() {
     assert!(Times::USUAL.stuck >= Duration::from_secs(120));
 }
 
-/// When the network is there again, Tor does not wait as long as it had to before.
+/// When the network returns, a retry skips Tor's backoff.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn looking_again_helps_at_once() {
@@ -62,7 +62,7 @@ async fn looking_again_helps_at_once() {
     until_working(&tor).await;
 }
 
-/// Whether this program is here; if not, the test that asks is named as skipped.
+/// Returns true if this binary is installed. Otherwise reports the calling test as skipped.
 fn has(program: &str) -> bool {
     let output = std::process::Command::new(program).arg("--version").output();
     tortalk_testkit::started(program, output).is_some()
@@ -81,7 +81,7 @@ async fn a_wrong_clock_is_named() {
         let HeldUp::Clock { seconds_ahead } = held_up(&tor).await else { panic!("{tor:?}") };
         let days_ahead = seconds_ahead.map(|seconds| (seconds as f64 / 86_400.0).round() as i64);
         assert_eq!(days_ahead, expected);
-        // Somebody may have set it right: that is found out anew.
+        // The user may have corrected the clock, so it is checked again.
         tor.look_again();
         until(&tor, |state| matches!(state, State::Starting { held_up: None, .. })).await;
         assert!(matches!(held_up(&tor).await, HeldUp::Clock { .. }), "{tor:?}");
@@ -89,7 +89,7 @@ async fn a_wrong_clock_is_named() {
     tokio::join!(named("-2d", Some(-2)), named("+40d", None));
 }
 
-/// A laptop without a network, or one that nobody plugged in.
+/// A laptop without a network connection.
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn no_network_is_named() {
@@ -106,7 +106,7 @@ async fn no_network_is_named() {
     assert_eq!(held_up(&tor).await, HeldUp::NoNetwork);
 }
 
-/// A bridge as others run one, on this machine.
+/// Starts a real bridge on this host.
 async fn bridge(network: &TorNetwork) -> (Place, Tor, String) {
     let port = || {
         let free = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
@@ -138,7 +138,7 @@ async fn bridge(network: &TorNetwork) -> (Place, Tor, String) {
 async fn a_bridge_leads_into_the_network() {
     let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
     let (_place, _bridge, line) = bridge(network).await;
-    // With bridges Tor takes the short descriptors alone.
+    // With bridges, Tor uses only microdescriptors.
     let place = Place::with(&format!("%include {}\n", network.join().display()));
     let options = Options { bridges: vec![line], ..place.options() };
     let tor = Tor::start_with(options, system(), Times::USUAL);
@@ -164,7 +164,7 @@ async fn a_transport_without_program_is_named_until_there_is_one() {
     assert_eq!(held_up(&tor).await, obfs4());
     tor.stop().await;
 
-    // One that ends at once is as good as none.
+    // A binary that exits immediately counts as missing.
     let transports = vec!["obfs4 exec /bin/true".to_owned()];
     let tor = Tor::start_with(Options { transports, ..options }, system, Times::USUAL);
     assert_eq!(held_up(&tor).await, obfs4());

@@ -1,4 +1,4 @@
-//! What the tour comes to: states, sizes, and who saw what.
+//! The tour's summary: states, sizes, and what each observer sees.
 
 use crate::cast::{Journey, SENT_AT, TAKEN_AT, TEXT};
 use crate::dump::grouped;
@@ -54,7 +54,7 @@ pub(super) fn sizes(journey: &Journey) -> String {
     )
 }
 
-/// Who, what they see, and what they do not see.
+/// Rows of: observer, visible to them, hidden from them.
 const OBSERVERS: [[&str; 3]; 5] = [
     [
         "a network observer",

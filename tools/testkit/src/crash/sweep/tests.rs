@@ -1,8 +1,7 @@
 use super::*;
 use crate::crash::log::FileId;
 
-/// A store of one file that holds whole lines, one for each commit: what stands
-/// behind the last line end is no commit.
+/// A single-file store with one line per commit. Data after the last newline is uncommitted.
 struct Lines;
 
 impl Subject for Lines {
@@ -23,7 +22,7 @@ impl Subject for Lines {
     }
 }
 
-/// Whether a commit is synced before it is promised.
+/// The order of syncing a commit and acknowledging it.
 #[derive(PartialEq)]
 enum Syncs {
     Before,

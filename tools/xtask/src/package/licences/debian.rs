@@ -1,14 +1,14 @@
-//! Notices as a field of `debian/copyright`, whose other lines belong to fields of their own.
+//! Formats notices as a multi-line field of `debian/copyright`.
 
 use super::expression;
 
-/// What Debian has once for all packages, and wants to be named instead of repeated: the Apache
-/// licence between these lines.
+/// Delimiters of the Apache licence terms. Debian ships them once for all packages, and wants them
+/// referenced rather than repeated.
 const BEGIN: &str = "TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION";
 const END: &str = "END OF TERMS AND CONDITIONS";
 const NAMED: &str = "The terms and conditions are in /usr/share/common-licenses/Apache-2.0.";
 
-/// The lines of a field with these notices.
+/// Formats notices as the continuation lines of a field.
 pub(in crate::package) fn as_field(notices: &str) -> String {
     let notices = name_terms(notices);
     let lines = notices.lines().map(|line| match line.trim_end() {

@@ -1,17 +1,17 @@
-//! What the expression of a licence asks for, and how the text of one is known.
+//! Evaluates SPDX expressions and recognises licence texts.
 
 const MIT: &str = include_str!("../../../../../LICENSE-MIT");
 const APACHE: &str = include_str!("../../../../../LICENSE-APACHE");
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Licence {
-    /// As SPDX calls it.
+    /// The SPDX identifier.
     pub(super) id: &'static str,
-    /// What its text has in it, in small letters.
+    /// A lower-case phrase that identifies its text.
     words: &'static str,
 }
 
-/// Of several to choose from, the first is taken.
+/// Known licences, in order of preference.
 const LICENCES: [Licence; 12] = [
     Licence { id: "MIT", words: "to any person obtaining a copy of this software" },
     Licence { id: "ISC", words: "permission to use, copy, modify, and" },
@@ -41,38 +41,38 @@ impl Licence {
     }
 }
 
-/// The text of a licence that is the same for everybody, but for a line about the authors.
+/// Returns a licence's standard text, if it varies only in its copyright line.
 pub(super) fn standard(id: &str) -> Option<&'static str> {
     match id {
-        // Ours begins with such a line.
+        // Our copy starts with a copyright line.
         "MIT" => MIT.split_once("\n\n").map(|(_, text)| text.trim_end()),
         "Apache-2.0" => Some(APACHE.trim_matches('\n')),
         _ => None,
     }
 }
 
-/// The licences whose text this is.
+/// Returns an SPDX expression for the licences found in `text`.
 pub(super) fn of(text: &str) -> String {
     let found = LICENCES.iter().filter(|licence| licence.is_in(text)).map(|licence| licence.id);
     found.collect::<Vec<_>>().join(" AND ")
 }
 
-/// Under what a library is used.
+/// The licences under which a library is used.
 #[derive(PartialEq, Eq, Debug)]
 pub(super) struct Choice<'a> {
     pub(super) taken: Vec<Licence>,
-    /// What also stood there to choose from.
+    /// The alternatives that were not chosen.
     pub(super) left: Vec<&'a str>,
 }
 
-/// Takes one licence of each `OR`, rather one whose text is there.
+/// Picks one licence from each `OR`, preferring one whose text is available.
 ///
-/// Every `AND` counts as if it stood outside of them. That may ask for more than the expression
-/// does, and never for less.
+/// Every `AND` is treated as top-level. That may require more than the expression does, but never
+/// less.
 pub(super) fn choose(expression: &str, is_there: impl Fn(&Licence) -> bool) -> Option<Choice<'_>> {
     let mut choice = Choice { taken: Vec::new(), left: Vec::new() };
     for part in expression.split(" AND ") {
-        // Before there were expressions, a slash was an "or".
+        // In the legacy syntax, a slash means "or".
         let ids = part.split(" OR ").flat_map(|part| part.split('/'));
         let ids: Vec<_> = ids.map(|id| id.trim_matches([' ', '(', ')'])).collect();
         let known = || LICENCES.iter().filter(|licence| ids.contains(&licence.id));
@@ -85,7 +85,7 @@ pub(super) fn choose(expression: &str, is_there: impl Fn(&Licence) -> bool) -> O
 }
 
 impl Choice<'_> {
-    /// Whether a file beside the manifest is there for a licence that was not taken, by its name.
+    /// Returns true if, by its name, a licence file belongs to an alternative that was not chosen.
     pub(super) fn leaves(&self, file: &str) -> bool {
         let file = file.to_uppercase();
         let is_named = |id: &str| {
@@ -101,7 +101,7 @@ impl Choice<'_> {
 mod tests {
     use super::*;
 
-    /// What is taken of an expression when these texts are there.
+    /// Returns the licences chosen from an expression when these texts are available.
     fn taken(expression: &str, there: &[&str]) -> Option<Vec<&'static str>> {
         let choice = choose(expression, |licence| there.contains(&licence.id))?;
         Some(choice.taken.iter().map(|licence| licence.id).collect())

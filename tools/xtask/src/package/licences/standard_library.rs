@@ -1,5 +1,5 @@
-//! Rust's own library, which every program has in it. No manifest names it: its notices come with
-//! the compiler, as a page for browsers.
+//! Notices for the Rust standard library, which every program contains. It is in no manifest; its
+//! notices ship with the compiler as an HTML page.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -21,7 +21,7 @@ pub(super) fn read() -> Outcome<Library> {
     let mut texts = notices(&read("COPYRIGHT-library.html")?).ok_or_else(|| {
         at(&folder, &"unexpected format of the Rust standard library's licence notices")
     })?;
-    // Of the tables of letters in it.
+    // For its Unicode tables.
     texts.push(read("licenses/Unicode-3.0.txt")?.trim_matches('\n').to_owned());
     Ok(Library {
         name: format!("the standard library of {}", rustc(&["--version"])?),
@@ -31,7 +31,7 @@ pub(super) fn read() -> Outcome<Library> {
     })
 }
 
-/// The page's texts: of the library itself, then of what it is built with.
+/// Extracts the page's texts: those of the library itself, then those of its dependencies.
 fn notices(page: &str) -> Option<Vec<String>> {
     let (own, others) = page.split_once("<h3>")?;
     let makers: BTreeSet<_> = between(own, "<b>Copyright:</b>", "</p>").collect();
@@ -45,7 +45,7 @@ fn notices(page: &str) -> Option<Vec<String>> {
             Some((name, plain(text.split_once("<pre>")?.1)))
         });
         let files: Vec<_> = files.collect();
-        // What shows no text is for other systems.
+        // Entries without a text are for other platforms.
         let choice = expression::choose(licence.trim(), |licence| {
             files.iter().any(|(_, text)| licence.is_in(text))
         });
@@ -55,12 +55,12 @@ fn notices(page: &str) -> Option<Vec<String>> {
     Some(texts)
 }
 
-/// What stands between two words, each time.
+/// Returns every substring between `begin` and `end`.
 fn between<'a>(page: &'a str, begin: &'a str, end: &'a str) -> impl Iterator<Item = &'a str> {
     page.split(begin).skip(1).filter_map(move |rest| Some(rest.split_once(end)?.0.trim()))
 }
 
-/// Text as it was before it became a page.
+/// Decodes HTML entities.
 fn plain(text: &str) -> String {
     let signs = [("&#34;", "\""), ("&#39;", "'"), ("&#60;", "<"), ("&#62;", ">"), ("&#38;", "&")];
     let text = signs.iter().fold(text.to_owned(), |text, (code, sign)| text.replace(code, sign));

@@ -1,4 +1,4 @@
-//! What a library's folder has of licences and notices, and what stands in where it has none.
+//! Finds a library's licence and notice files, with fallbacks for missing ones.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,17 +11,17 @@ use super::Library;
 use super::expression::{self, Licence};
 use crate::report::Outcome;
 
-/// What the path of a file with a licence has in it, in small letters.
+/// Lower-case substrings that mark a path as a licence file.
 const NAMES: [&str; 6] = ["licen", "copying", "notice", "copyright", "ofl", "ufl"];
 
-/// Ends of files that are about licences and are none.
+/// Extensions of files that are about licences but are not licence texts.
 const OTHERS: [&str; 6] = [".rs", ".toml", ".yml", ".yaml", ".json", ".py"];
 
-/// A library with all that its licence asks to be shown.
+/// Returns a library with all the texts its licence requires.
 ///
 /// # Errors
 ///
-/// There is no text of its licence, or nobody who made it.
+/// If its licence text or its authors cannot be found.
 pub(super) fn library(manifest: &Value) -> Outcome<Library> {
     let field = |name: &str| manifest[name].as_str().unwrap_or_default();
     let (name, licence) = (format!("{} {}", field("name"), field("version")), field("license"));
@@ -33,7 +33,8 @@ pub(super) fn library(manifest: &Value) -> Outcome<Library> {
     }
 
     let is_there = |licence: &Licence| {
-        // Below may lie what is somebody else's. Rather a standard text too many.
+        // Files in subdirectories may cover vendored code, so prefer adding a redundant standard
+        // text.
         let counts = |path: &str| !path.contains('/') || licence.standard().is_none();
         files.iter().any(|(path, text)| counts(path) && licence.is_in(text))
     };
@@ -53,7 +54,7 @@ pub(super) fn library(manifest: &Value) -> Outcome<Library> {
 
 fn is_notice(path: &str) -> bool {
     let path = path.to_lowercase();
-    // What tests read is in no program.
+    // Test data is not part of any binary.
     !path.starts_with("tests/")
         && NAMES.iter().any(|part| path.contains(part))
         && !OTHERS.iter().any(|end| path.ends_with(end))
@@ -65,7 +66,7 @@ fn read(path: &Path) -> Outcome<String> {
     Ok(String::from_utf8_lossy(&bytes).replace('\r', "").trim_matches('\n').to_owned())
 }
 
-/// Whose work it is: by its sources, or else by its manifest. Each is a line.
+/// Returns one copyright line per holder, from the sources or else from the manifest.
 fn makers(manifest: &Value, folder: &Path, paths: &[String]) -> Outcome<String> {
     let mut lines = BTreeSet::new();
     for path in paths.iter().filter(|path| path.ends_with(".rs")) {
@@ -81,7 +82,7 @@ fn makers(manifest: &Value, folder: &Path, paths: &[String]) -> Outcome<String> 
         lines.extend(authors.filter_map(Value::as_str).map(|name| format!("Copyright {name}\n")));
     }
     if lines.is_empty() {
-        // Its history names them.
+        // The repository's history names them.
         let name = manifest["name"].as_str().unwrap_or_default();
         let source = manifest["repository"].as_str();
         let source = source.ok_or_else(|| format!("{name}: no copyright holder found"))?;
@@ -96,7 +97,7 @@ mod tests {
 
     use super::*;
 
-    /// The texts of a library with these files.
+    /// Returns the texts of a library with these files.
     fn texts(licence: &str, files: &[(&str, &str)]) -> Outcome<Vec<String>> {
         let folder = tempfile::tempdir().expect("a temporary folder");
         for (path, text) in files {

@@ -1,4 +1,4 @@
-//! Which libraries cargo builds a program with.
+//! The dependency tree that cargo builds a program with.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -10,19 +10,20 @@ use super::super::said;
 use crate::repo;
 use crate::report::Outcome;
 
-/// What each package of a build needs while it runs; both as cargo prints them.
+/// Each package's runtime dependencies, with names as cargo prints them.
 type Needs = BTreeMap<String, BTreeSet<String>>;
 
 pub(super) struct Tree {
     needs: Needs,
-    /// What the packages say of themselves, by `NAME vVERSION`.
+    /// Package manifests, by `NAME vVERSION`.
     manifests: BTreeMap<String, Value>,
 }
 
 impl Tree {
     pub(super) fn read(root: &Path) -> Outcome<Self> {
         let host = said(Command::new("rustc").args(["--print", "host-tuple"]))?;
-        // `cargo metadata` knows no build: its tree has what other systems and tests ask for.
+        // `cargo metadata` is not specific to a build: it includes dependencies of other platforms
+        // and of tests.
         let mut tree = repo::cargo();
         tree.current_dir(root).args(["tree", "--locked", "--workspace", "--edges", "normal"]);
         tree.args(["--target", &host, "--prefix", "depth", "--format", " {p} {f}"]);
@@ -41,13 +42,13 @@ impl Tree {
         Ok(Self { needs: needs(&said(&mut tree)?), manifests: manifests.collect() })
     }
 
-    /// The libraries of other people that some packages are built with, in order of their names.
+    /// Returns the third-party dependencies of these packages, ordered by name.
     pub(super) fn below(&self, packages: &[&str]) -> Outcome<Vec<&Value>> {
         let mut found = Vec::new();
         for name in below(&self.needs, packages) {
             let manifest = self.manifests.get(&name);
             let manifest = manifest.ok_or_else(|| format!("cargo metadata has no {name}"))?;
-            // Ours lie here and come from nowhere.
+            // Workspace packages have no source.
             if !manifest["source"].is_null() {
                 found.push(manifest);
             }
@@ -56,13 +57,13 @@ impl Tree {
     }
 }
 
-/// Reads lines of a depth and a package, each below what needs it.
+/// Parses `cargo tree` output, in which each line has a depth and a package.
 fn needs(printed: &str) -> Needs {
     let mut needs = Needs::new();
     let mut above: Vec<&str> = Vec::new();
     for line in printed.lines() {
         let Some((depth, package)) = line.split_once(' ') else { continue };
-        // So it marks what stands above with all that it needs.
+        // `(*)` marks a package whose dependencies were already listed.
         let package = package.strip_suffix(" (*)").unwrap_or(package);
         above.truncate(depth.parse().unwrap_or_default());
         if let Some(needing) = above.last() {
@@ -73,7 +74,7 @@ fn needs(printed: &str) -> Needs {
     needs
 }
 
-/// `NAME vVERSION` of all that packages with these names need, and of themselves.
+/// Returns `NAME vVERSION` of these packages and their transitive dependencies.
 fn below(needs: &Needs, packages: &[&str]) -> BTreeSet<String> {
     let named =
         |package: &&String| packages.iter().any(|name| package.split(' ').next() == Some(*name));

@@ -1,8 +1,8 @@
-//! Bytes on the wire for messages between people who are linked, and copies of a
-//! message whose recipient is away.
+//! Measures the bytes on the wire for messages between linked users, and the copies of a message
+//! whose recipient is offline.
 //!
-//! All nodes are on one bridge and contacts of each other. The bridge's counters
-//! show what the hosts send, headers of Ethernet, IP and TCP included.
+//! All nodes are on one bridge and are mutual contacts. The bridge's counters show what the hosts
+//! send, including Ethernet, IP and TCP headers.
 
 use std::time::{Duration, Instant};
 
@@ -38,10 +38,11 @@ pub(crate) struct Options {
     build: Build,
 }
 
-/// What mDNS sends comes in waves of minutes, and says nothing about messages.
+/// mDNS traffic comes in bursts minutes apart and is unrelated to messages.
 const SETTINGS: &str = "[network]\nmdns = false\n";
 
-/// Wire bytes for one delivered message against its envelope and its receipt's.
+/// Maximum ratio of wire bytes per delivered message to the size of its envelope plus its
+/// receipt's.
 const RATIO_MAX: f64 = 1.5;
 
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
@@ -69,7 +70,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     Ok(wire && copies)
 }
 
-/// Everybody on the bridge.
+/// All nodes on the bridge.
 pub(super) struct People {
     pub(super) nodes: Vec<Child>,
     pub(super) profiles: Vec<Profile>,
@@ -106,7 +107,7 @@ impl People {
         Ok(Self { nodes, profiles, ports, _hosts: hosts, _bridge: bridge })
     }
 
-    /// Links all with all, then makes all contacts of all.
+    /// Waits until all nodes are linked, then makes them all mutual contacts.
     fn meet(&mut self) -> Result<(), Problem> {
         let started = Instant::now();
         let others = self.nodes.len() - 1;
@@ -150,7 +151,7 @@ impl People {
             }
             Ok(started.elapsed())
         })?;
-        // Idle traffic for as long as the messages took.
+        // Scale the idle traffic to the time the messages took.
         let share = took.max(window).as_secs_f64() / window.as_secs_f64();
         #[expect(clippy::cast_precision_loss, reason = "figures for people")]
         let [all, packets, idle_bytes, idle_packets, count] =
@@ -182,7 +183,7 @@ impl People {
         Ok(ratio <= RATIO_MAX)
     }
 
-    /// What goes over the wire while `act` acts, and at least for this long.
+    /// Measures traffic while `act` runs, and for at least `window`.
     fn measure<T>(
         &mut self,
         window: Duration,
@@ -195,7 +196,7 @@ impl People {
         Ok((Traffic::from_hosts(&self.ports)?.since(before), outcome))
     }
 
-    /// Somebody writes to somebody else.
+    /// Sends a message between two random nodes.
     fn write(
         &mut self,
         random: &mut Random,
@@ -222,7 +223,7 @@ pub(super) fn name(number: usize) -> String {
     format!("node-{number}")
 }
 
-/// A text of so many bytes that is not like another.
+/// Returns a unique text of `len` bytes.
 pub(super) fn text(number: usize, len: usize) -> String {
     let mut text = format!("message {number} ");
     text.extend(std::iter::repeat_n('.', len.saturating_sub(text.len())));
@@ -230,13 +231,12 @@ pub(super) fn text(number: usize, len: usize) -> String {
     text
 }
 
-/// spec/envelope.md: all before `sealed`, the length of `sealed` included.
+/// spec/envelope.md: everything before `sealed`, including its length field.
 const HEADER: u32 = 1 + 2 + 32 + 8 + 8 + 32 + 2 + 4;
 /// Suite 1: the encapsulated key and the tag.
 const ENC: u32 = 1120;
 const TAG: u32 = 16;
-/// spec/seal.md: purge key, length and signature; all of the signed bytes before
-/// the body.
+/// spec/seal.md: purge key, length, signature, and the signed bytes before the body.
 const AROUND_BODY: u32 = 32 + 4 + 64 + 116;
 /// A receipt for one message: count, then id, hash and kind.
 const RECEIPT_BODY: u32 = 2 + 32 + 32 + 1;
@@ -245,14 +245,14 @@ fn text_body(len: usize) -> u32 {
     u32::try_from(len).unwrap_or(u32::MAX)
 }
 
-/// The bucket of a message with a body of so many bytes.
+/// Returns the size bucket of a message with a body of `body` bytes.
 fn bucket(body: u32) -> Result<u32, Problem> {
     let len = body.saturating_add(AROUND_BODY);
     let bucket = (8..=16).map(|bits| 1 << bits).find(|&bucket| bucket >= len);
     bucket.ok_or_else(|| format!("{body} bytes do not fit in a message"))
 }
 
-/// The size of the envelope of such a message.
+/// Returns the envelope size of such a message.
 pub(super) fn envelope(body: u32) -> Result<u32, Problem> {
     Ok(HEADER + ENC + bucket(body)? + TAG)
 }

@@ -1,4 +1,4 @@
-//! What leaves a host.
+//! Captures a host's outgoing packets.
 
 use std::io::{BufRead as _, BufReader};
 use std::process::Stdio;
@@ -10,24 +10,24 @@ use super::super::child::{PATIENCE, bound, start_bound};
 use super::tor::{TOR_IP, is_tor_port};
 use super::{Host, Kept};
 
-/// Where the packet goes that ends a count; nobody is there.
+/// Unused destination of the marker packet that ends a count.
 const MARK: &str = "10.77.9.254.9:";
 
-/// All packets that leave one host, by whichever interface, also one that comes up later.
+/// A capture of all packets that leave one host on any interface, including ones added later.
 pub(super) struct Capture<'a> {
     host: &'a Host,
     _process: Kept,
     lines: Receiver<String>,
 }
 
-/// What has left.
+/// Outgoing packets, by destination.
 #[derive(Debug, Default)]
 pub(super) struct Left {
-    /// To relays of Tor.
+    /// Number of packets to Tor relays.
     pub(super) to_tor: usize,
-    /// The system's own answers to whoever knocks at a closed port.
+    /// Number of the kernel's own replies to connections to a closed port.
     pub(super) refusals: usize,
-    /// Everything else, a line each.
+    /// All other packets, one tcpdump line each.
     pub(super) elsewhere: Vec<String>,
 }
 
@@ -52,7 +52,7 @@ impl<'a> Capture<'a> {
         }
         let (sender, lines) = mpsc::channel();
         std::thread::spawn(move || {
-            // It would stop at a full pipe.
+            // tcpdump would block on a full pipe.
             std::thread::spawn(move || stderr.lines().count());
             for line in BufReader::new(stdout).lines().map_while(Result::ok) {
                 if sender.send(line).is_err() {
@@ -63,9 +63,9 @@ impl<'a> Capture<'a> {
         Ok(Self { host, _process: Kept(process), lines })
     }
 
-    /// What has left since this was asked last.
+    /// Returns the packets sent since the last call.
     pub(super) fn left(&mut self) -> Result<Left, Problem> {
-        // Packets come in their order: with this one all before it are there.
+        // Packets are captured in order, so all earlier ones have arrived once the marker has.
         self.host.shell("bash -c 'echo > /dev/udp/10.77.9.254/9'")?;
         let mut left = Left::default();
         loop {
@@ -85,7 +85,7 @@ impl<'a> Capture<'a> {
 }
 
 impl Left {
-    /// Leaves out what left before a moment. Returns how many packets that were.
+    /// Discards packets sent before `moment`, and returns how many there were.
     pub(super) fn forget_before(&mut self, moment: SystemTime) -> usize {
         let moment = moment.duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();
         let all = self.elsewhere.len();
@@ -94,7 +94,7 @@ impl Left {
     }
 }
 
-/// When a packet left, as tcpdump says it.
+/// Returns the timestamp of a tcpdump line.
 fn time_of(line: &str) -> Option<f64> {
     line.split_whitespace().next()?.parse().ok()
 }
@@ -106,8 +106,8 @@ enum Goes {
     Elsewhere,
 }
 
-/// What a line of tcpdump shows: `TIME INTERFACE Out IP FROM > TO: …`; `None` for what does
-/// not leave the machine.
+/// Classifies a tcpdump line, `TIME INTERFACE Out IP FROM > TO: …`. Returns `None` for a packet
+/// that does not leave the host.
 fn judge(line: &str) -> Option<Goes> {
     let mut words = line.split_whitespace().skip(1);
     let (interface, direction) = (words.next()?, words.next()?);
@@ -117,10 +117,10 @@ fn judge(line: &str) -> Option<Goes> {
     let to = line.split(" > ").nth(1)?.split_whitespace().next()?.trim_end_matches(':');
     let (host, port) = to.rsplit_once('.').unwrap_or((to, ""));
     if interface == "lo" {
-        // A resolver may be here, and ask others.
+        // A local resolver may forward the query.
         return (port == "53").then_some(Goes::Elsewhere);
     }
-    // What ARP is to IPv4.
+    // Neighbour discovery, the IPv6 equivalent of ARP.
     if line.contains("ICMP6, neighbor") {
         return None;
     }

@@ -1,7 +1,7 @@
-//! Two people on two networks, never online together, and one host on both.
+//! Two users on separate networks, never online together, and one host on both networks.
 //!
-//! The host in the middle has a node, who is a contact of both, or a relay. It
-//! forwards no packets, and neither of the two has a route to the other's network.
+//! The middle host runs either a relay or a node that is a contact of both. It does not forward
+//! packets, and neither user has a route to the other's network.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -36,7 +36,7 @@ pub(crate) struct Options {
     relay: RelayBuild,
 }
 
-/// Nodes wait two seconds for an answer before they try another way.
+/// Nodes wait two seconds for a response before they try another route.
 const AT_REST_AFTER: Duration = Duration::from_millis(2500);
 /// The relay's address, which is on neither network.
 const RELAY_IP: &str = "10.77.9.9";
@@ -93,7 +93,7 @@ impl<'a> Stage<'a> {
         Ok(stage)
     }
 
-    /// The claim is about people who cannot reach each other.
+    /// Checks that the two users cannot reach each other, which the claim depends on.
     fn check_no_way(&self) -> Result<(), Problem> {
         let pairs = [
             ("alice", &self.alice, self.bridges[1].address(2)),
@@ -120,7 +120,7 @@ impl<'a> Stage<'a> {
         self.program.run_under(profile, &host.wrapper())
     }
 
-    /// Each gets a file with the other's contact card; no node runs.
+    /// Exchanges contact cards as files, with no node running.
     fn exchange_cards(&self, a: (&str, &Profile), b: (&str, &Profile)) -> Result<(), Problem> {
         for ((name, of), (_, to)) in [(a, b), (b, a)] {
             let file = self.folder.join(format!("{name}.card"));
@@ -160,7 +160,7 @@ impl<'a> Stage<'a> {
         let mut b = self.run(&bob, &self.bob)?;
         self.say("bob's node starts");
         self.receive(&mut b, &mut sent)?;
-        // Purged messages go, receipts come: those are what is left.
+        // The messages are purged and receipts arrive, so only the receipts remain.
         let left =
             unchanged("receipts at carol", AT_REST_AFTER, || carried(&mut c), |&left| left >= 1)?;
         self.say(&format!("carol carries {left}: bob's receipts"));
@@ -186,7 +186,7 @@ impl<'a> Stage<'a> {
         let settings = relay.settings();
         let alice = self.profile("alice", &settings)?;
         let bob = self.profile("bob", &settings)?;
-        // A card names a relay once its owner has registered there.
+        // A card lists a relay only after its owner has registered there.
         for (profile, host) in [(&alice, &self.alice), (&bob, &self.bob)] {
             let mut node = self.run(profile, host)?;
             registered(&mut node, RELAY_IP)?;
@@ -233,12 +233,12 @@ impl<'a> Stage<'a> {
         self.once(&bob, sent)
     }
 
-    /// A relay on the middle host, at an address that both reach through it.
+    /// Starts a relay on the middle host, at an address that both users can reach.
     fn relay(&self, program: &Path) -> Result<Relay, Problem> {
         self.middle.shell(&format!("ip addr add {RELAY_IP}/32 dev lo"))?;
         self.alice.route(RELAY_IP, &self.bridges[0].address(3))?;
         self.bob.route(RELAY_IP, &self.bridges[1].address(3))?;
-        // Its counters are read from here.
+        // This program needs a route to read its counters.
         self.bridges[0].look_in(RELAY_IP, 3)?;
         let listen = format!("{RELAY_IP}:8443");
         let dir = self.folder.join("relay");
@@ -283,7 +283,7 @@ impl<'a> Stage<'a> {
         Ok(())
     }
 
-    /// Bob starts once more: nothing comes again.
+    /// Checks that Bob was shown each message once and that his history has it once.
     fn once(&self, bob: &Profile, mut sent: Vec<Message>) -> Result<bool, Problem> {
         let answer = self.program.say_lines(&bob.dir, &["history", "--limit", "500"])?;
         let mut holds = true;
@@ -300,7 +300,7 @@ impl<'a> Stage<'a> {
     }
 }
 
-/// The words for a state that a relay's receipt proves.
+/// The state that a relay's receipt proves.
 const AT_RELAY: &[&str] = &["at relay"];
 
 struct Message {

@@ -1,8 +1,8 @@
-//! How many devices hold a message whose recipient is away.
+//! Measures how many devices hold a message whose recipient is offline.
 //!
-//! Nine messages at a time, each in another bucket. A node tells how many
-//! envelopes it carries and of how many bytes; since the buckets are powers of
-//! two, the sum says which ones.
+//! Nine messages are sent at a time, each in a different size bucket. A node reports the number and
+//! total size of the envelopes it carries; because the buckets are powers of two, the sum
+//! identifies them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -15,18 +15,18 @@ use super::super::random::Random;
 use super::bytes::{People, envelope, name, text};
 use super::unchanged;
 
-/// Devices that hold one message, its origin included, before the first try by
-/// the clock.
+/// Maximum number of devices that hold a message, including its origin, before the first timed
+/// retry.
 const HOLDERS_MAX: usize = 8;
 
-/// Who wants an envelope of one node wants it of another after ten seconds.
+/// A node that requested an envelope from one peer asks another after ten seconds.
 const AT_REST_AFTER: Duration = Duration::from_secs(12);
 
-/// The lengths of one text in each bucket.
+/// One text length for each bucket.
 const TEXTS: [usize; 9] = [40, 296, 800, 1_800, 3_800, 7_900, 16_100, 32_500, 65_000];
 
-/// Whether nobody's message, of `count` for somebody who is away, was held by more
-/// than the limit.
+/// Sends `count` messages to an offline recipient. Returns true if none had more holders than the
+/// limit.
 pub(super) fn show(
     people: &mut People,
     count: usize,
@@ -83,7 +83,7 @@ pub(super) fn show(
     Ok(most <= HOLDERS_MAX && spread)
 }
 
-/// What a node carries.
+/// The envelopes that a node carries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Carried {
     envelopes: u64,
@@ -114,7 +114,7 @@ impl Carried {
             .ok_or_else(|| "a node lost envelopes that it carried".to_owned())
     }
 
-    /// The buckets of these envelopes, if there is one of each at most.
+    /// Returns the buckets of these envelopes, assuming at most one per bucket.
     fn buckets(self) -> Result<Vec<usize>, Problem> {
         let smallest = u64::from(envelope(1)?);
         let least = (smallest - 256) * self.envelopes;

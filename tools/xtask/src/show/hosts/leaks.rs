@@ -1,9 +1,8 @@
-//! With Safety on nothing leaves a host but to Tor, whatever happens.
+//! Verifies that with Safety on, a host sends traffic only to Tor, whatever happens.
 //!
-//! The node has all that would love to speak: beacons, mDNS, a relay by its name in the
-//! clear, hand-typed peers. Everything that leaves the host is captured from before the
-//! node starts until after it has ended. First the same with Safety off shows that the
-//! capture sees what there is.
+//! The node is configured with everything that could leak: beacons, mDNS, a clearnet relay by host
+//! name, and static peers. All outgoing packets are captured from before the node starts until
+//! after it exits. A control run with Safety off first shows that the capture works.
 
 use std::time::{Duration, SystemTime};
 
@@ -22,10 +21,10 @@ pub(crate) struct Options {
     build: Build,
 }
 
-/// Long enough for beacons, the next question for peers, and another try at a relay.
+/// Long enough for beacons, the next peer query and another relay attempt.
 const WATCHED: Duration = Duration::from_secs(8);
 
-/// All that could give a person away.
+/// Settings with everything that could expose a user.
 const TEMPTED: &str = "[network]\n\
     peers = [\"peer.example:45454\", \"10.77.1.99:45454\", \"198.51.100.7:45454\"]\n\
     [[relays]]\nurl = \"https://relay.example:8443\"\n\
@@ -37,7 +36,8 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     namespace::enter(&again, "")?;
     let folder = scratch("leaks")?;
     let mut stage = Stage::new(program, folder.path())?;
-    // The system goes on for a while to say that the node of the comparison has gone.
+    // Use a separate host for the control run, because the kernel keeps sending for a while after
+    // its node exits.
     let [compared, alone] = [stage.host()?, stage.host()?];
     Watch { stage: &stage, alone: &compared }.control()?;
     let mut holds = true;
@@ -86,7 +86,7 @@ impl Watch<'_> {
         self.stage.profile(name, &settings)
     }
 
-    /// The capture sees what a node says that may speak.
+    /// Control run: checks that the capture sees the traffic of a node with Safety off.
     fn control(&self) -> Result<(), Problem> {
         let profile = self.profile("control", false, "")?;
         let mut capture = Capture::start(self.host())?;
@@ -156,7 +156,7 @@ impl Watch<'_> {
         let mut capture = Capture::start(self.host())?;
         let mut node = self.stage.run(&profile, self.host())?;
         tor_works(&mut node)?;
-        // Without IPv6, whose first words are the system's own.
+        // Disable IPv6, whose initial packets come from the kernel.
         self.host().plug_in("late0")?;
         self.host().shell(
             "sysctl -qw net.ipv6.conf.late0.disable_ipv6=1 && \
@@ -167,7 +167,7 @@ impl Watch<'_> {
         some_to_tor(capture.left()?)
     }
 
-    /// A neighbour is linked, and a relay is being dialled, when Safety is switched on.
+    /// Switches Safety on while a nearby peer is linked and a relay is being dialled.
     fn switched_on(&self) -> Result<Left, Problem> {
         let profile = self.profile("switched", false, "")?;
         let mut neighbour_host = Host::new()?;
@@ -192,7 +192,7 @@ impl Watch<'_> {
     }
 }
 
-/// Where Tor works and nothing goes there, nothing was tried.
+/// Fails if nothing was sent to a working Tor, since the test would then be vacuous.
 fn some_to_tor(left: Left) -> Result<Left, Problem> {
     if left.to_tor == 0 {
         return Err("nothing was sent to Tor, so the run is inconclusive".to_owned());

@@ -1,8 +1,8 @@
-//! How fast people are safe, and how soon everything is back after something died.
+//! Measures how quickly Safety is ready, and how quickly it recovers from failures.
 //!
-//! Relay and nodes are on hosts whose only way out is a private Tor network. Figures are
-//! medians of several runs; those of messages are of one conversation, from the request until
-//! the recipient's node has the text. The receipt comes up to 10 s later (TOR-20).
+//! The relay and the nodes are on hosts whose only route out is a private Tor network. Results are
+//! medians of several runs. Message latencies come from one conversation and run from the request
+//! until the recipient's node has the text. The receipt follows up to 10 s later (TOR-20).
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -36,7 +36,7 @@ pub(crate) struct Options {
     relay: RelayBuild,
 }
 
-/// Everything that happens at all over Tor happens by then.
+/// Timeout for any operation over Tor.
 const PATIENCE: Duration = Duration::from_secs(180);
 
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
@@ -134,7 +134,7 @@ fn through_relay(
     b.stop()
 }
 
-/// Two people who reach neither each other nor a relay.
+/// Measures two users who have no direct route to each other and no relay.
 fn without_relay(
     stage: &Stage<'_>,
     [alices, bobs, _]: &[Alone; 3],
@@ -158,7 +158,7 @@ fn without_relay(
     b.stop()
 }
 
-/// Each gets the other's card, and a first message arrives both ways.
+/// Exchanges cards and delivers a first message each way.
 fn meet(a: &mut Child, b: &mut Child) -> Result<(), Problem> {
     acquaint((a, "other"), (b, "other"))?;
     println!("{:<44} {:>12}", "first message", ms(say(a, b, "hello")?));
@@ -166,7 +166,7 @@ fn meet(a: &mut Child, b: &mut Child) -> Result<(), Problem> {
     Ok(())
 }
 
-/// From the request until the recipient has it.
+/// Sends a text and returns the time until the recipient has it.
 fn say(from: &mut Child, to: &mut Child, text: &str) -> Result<Duration, Problem> {
     let since = Instant::now();
     from.request(json!({"do": "send", "to": "other", "text": text}))?;
@@ -188,7 +188,7 @@ fn figures(a: &mut Child, b: &mut Child, messages: usize) -> Result<(), Problem>
     Ok(())
 }
 
-/// Many at once: all arrive, each once.
+/// Sends a burst of messages and checks that each arrives exactly once.
 fn burst(a: &mut Child, b: &mut Child, count: usize) -> Result<(), Problem> {
     b.drain();
     let since = Instant::now();
@@ -216,7 +216,7 @@ fn burst(a: &mut Child, b: &mut Child, count: usize) -> Result<(), Problem> {
     Ok(())
 }
 
-/// From the death of something until a message that is written then has arrived.
+/// Returns the time from a failure until a message sent after it arrives.
 fn heard_of(a: &mut Child, b: &mut Child, died: Instant) -> Result<Duration, Problem> {
     say(a, b, "are you there?")?;
     a.drain();

@@ -1,8 +1,8 @@
-//! Hosts whose only way out is a private Tor network.
+//! Hosts whose only route out is a private Tor network.
 //!
-//! Every host is on a bridge of its own with a default route to this one, which forwards
-//! nothing: whatever a program sends elsewhere is on the wire and arrives nowhere. The
-//! relays of Tor have an address here that all hosts reach.
+//! Each host is on its own bridge, with a default route to this one, which forwards nothing. Any
+//! other traffic is therefore visible on the wire but goes nowhere. The Tor relays have an address
+//! here that all hosts can reach.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -14,20 +14,20 @@ use super::super::child::{Child, Profile, Program};
 use super::super::{Problem, repo};
 use super::{Bridge, Host, done, ip};
 
-/// Where the relays of the Tor network are.
+/// Address of the Tor relays.
 pub(super) const TOR_IP: &str = "10.77.9.1";
-/// Their first port; they have the hundred from there on.
+/// First of the Tor relays' 100 ports.
 pub(super) const TOR_PORT: u16 = 25_000;
 const TOR_PORTS: u16 = 100;
-/// Tor is up, or up again, by then.
+/// Timeout for Tor to start or restart.
 pub(super) const PATIENCE: Duration = Duration::from_secs(90);
 
-/// Whether a port at [`TOR_IP`] is one of Tor's.
+/// Returns true if a port at [`TOR_IP`] belongs to Tor.
 pub(super) const fn is_tor_port(port: u16) -> bool {
     TOR_PORT <= port && port < TOR_PORT + TOR_PORTS
 }
 
-/// The private Tor network, and hosts that reach nothing else.
+/// The private Tor network, and hosts that can reach nothing else.
 pub(super) struct Stage<'a> {
     pub(super) program: Program,
     pub(super) folder: &'a Path,
@@ -36,14 +36,14 @@ pub(super) struct Stage<'a> {
     bridges: u8,
 }
 
-/// A host on a bridge where nobody else is at first.
+/// A host on a bridge that initially has no other hosts.
 pub(super) struct Alone {
     pub(super) host: Host,
     pub(super) bridge: Bridge,
 }
 
 impl<'a> Stage<'a> {
-    /// Starts the Tor network, which takes some 16 s. It ends with this process.
+    /// Starts the Tor network, which takes about 16 s. It stops when this process exits.
     pub(super) fn new(program: Program, folder: &'a Path) -> Result<Self, Problem> {
         let started = Instant::now();
         ip(&["addr", "add", &format!("{TOR_IP}/32"), "dev", "lo"])?;
@@ -70,45 +70,45 @@ impl<'a> Stage<'a> {
         println!("{:>8.3} s  {line}", self.started.elapsed().as_secs_f64());
     }
 
-    /// One more host.
+    /// Adds a host.
     pub(super) fn host(&mut self) -> Result<Alone, Problem> {
         self.bridges += 1;
         let bridge = Bridge::new(self.bridges)?;
         let router = bridge.address(254);
         ip(&["addr", "add", &format!("{router}/24"), "dev", &bridge.name])?;
         let mut host = Host::new()?;
-        // The system's own questions for a router would be counted.
+        // The kernel's router solicitations would be counted as leaks.
         host.shell("sysctl -qw net.ipv6.conf.default.router_solicitations=0")?;
         host.join(&bridge, 1)?;
         host.shell(&format!("ip route add default via {router}"))?;
         Ok(Alone { host, bridge })
     }
 
-    /// A profile whose private Tor joins the network.
+    /// Creates a profile whose private Tor joins the network.
     pub(super) fn profile(&self, name: &str, settings: &str) -> Result<Profile, Problem> {
         let profile = self.program.init(&self.folder.join(name), name, settings)?;
         self.join_tor(&profile.dir)?;
         Ok(profile)
     }
 
-    /// Has the Tor of a program with this folder join the network.
+    /// Configures the Tor of the program in `folder` to join the network.
     pub(super) fn join_tor(&self, folder: &Path) -> Result<(), Problem> {
         let tor = folder.join("tor");
         let torrc = format!("%include {}\nUseMicrodescriptors 0\n", self.torrc.display());
-        // Whoever else could look in, could change it.
+        // Keep the directory private, so that no other user can tamper with it.
         done(Command::new("mkdir").args(["-p", "-m", "700"]).arg(&tor))?;
         std::fs::write(tor.join("torrc.more"), torrc)
             .map_err(|error| format!("{}: {error}", tor.display()))
     }
 
-    /// Sends a signal to the Tor that a program with this folder has started.
+    /// Sends a signal to the Tor started by the program in `folder`.
     pub(super) fn signal_tor(
         &self,
         host: &Host,
         folder: &Path,
         signal: &str,
     ) -> Result<(), Problem> {
-        // By its own folder on the command line, so that it is no other.
+        // Match its directory on the command line, so that no other Tor is hit.
         let folder = folder.join("tor").display().to_string();
         host.shell(&format!("pkill -{signal} -f '^[^ ]*tor .*{folder}/'")).map(|_| ())
     }
@@ -118,12 +118,13 @@ impl<'a> Stage<'a> {
     }
 }
 
-/// Waits until Tor works now: an event may be of a Tor that was killed since.
+/// Polls until Tor is working. An event would not do, as it may be from a Tor that was killed
+/// since.
 pub(super) fn tor_works(node: &mut Child) -> Result<(), Problem> {
     wait_for_tor(node, |state| state == "working").map(|_| ())
 }
 
-/// Waits until Tor is in such a state; how it stands with Safety then.
+/// Waits until Tor's state matches, and returns the Safety status.
 pub(super) fn wait_for_tor(
     node: &mut Child,
     fits: impl Fn(&str) -> bool,

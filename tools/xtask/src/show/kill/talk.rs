@@ -16,14 +16,14 @@ use super::super::relay::Relay;
 use super::super::table::percentile;
 use super::Way;
 
-/// The longest wait before another try of a relay or a carrier is a minute.
+/// The maximum backoff for a relay or a carrier is one minute.
 const SETTLED_WITHIN: Duration = Duration::from_secs(100);
-/// Messages of a broken program are waited for no longer than this.
+/// Delivery timeout when running a mutant.
 const PATIENCE_WITH_BROKEN: Duration = Duration::from_secs(5);
-/// Rounds that tell how long one takes when nothing is killed.
+/// Number of rounds that calibrate the duration of a round without a kill.
 const UNDISTURBED_ROUNDS: usize = 5;
 
-/// Whose process is killed.
+/// The process that is killed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Victim {
     Sender,
@@ -32,7 +32,7 @@ pub(super) enum Victim {
     Relay,
 }
 
-/// How far a message had come when the process was killed.
+/// A message's progress at the time of the kill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Step {
     Asked,
@@ -42,7 +42,7 @@ pub(super) enum Step {
     Delivered,
 }
 
-/// What did not hold in a round.
+/// The failures of a round.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Round {
     pub(super) lost: usize,
@@ -56,11 +56,11 @@ pub(super) struct Talk {
     recipient: Person,
     carrier: Option<Person>,
     relay: Option<Relay>,
-    /// Every text that was asked to be sent: what is known about it.
+    /// The state of every submitted text.
     sent: BTreeMap<String, Sent>,
-    /// How often the recipient's events showed a text.
+    /// Number of times the recipient's events showed each text.
     shown: BTreeMap<String, u32>,
-    /// Whether the recipient was linked with the sender.
+    /// True if the recipient was ever linked with the sender.
     linked: bool,
 }
 
@@ -92,7 +92,7 @@ impl Talk {
             (Way::Link, _) => (person("alice", LOOPBACK)?, person("bob", LOOPBACK)?, None, None),
             (Way::Carrier, _) => {
                 let [a, b, c] = [free_port()?, free_port()?, free_port()?];
-                // The carrier dials too: whoever starts again is linked at once.
+                // The carrier dials too, so a restarted node is linked immediately.
                 let carrier = person("carol", &quiet(c, &[a, b]))?;
                 let sender = person("alice", &quiet(a, &[c]))?;
                 (sender, person("bob", &quiet(b, &[c]))?, Some(carrier), None)
@@ -123,7 +123,7 @@ impl Talk {
         Ok(talk)
     }
 
-    /// All get the cards of all; a message each way is delivered.
+    /// Exchanges all cards and delivers one message each way.
     fn get_acquainted(&mut self) -> Result<(), Problem> {
         let (a, b) = (self.sender.node()?, self.recipient.node()?);
         if self.relay.is_some() {
@@ -148,8 +148,8 @@ impl Talk {
     pub(super) fn victims(&self) -> &'static [Victim] {
         match (&self.carrier, &self.relay) {
             (Some(_), _) => &[Victim::Sender, Victim::Recipient, Victim::Carrier],
-            // Nodes wait twice as long each time that a relay goes away within a
-            // minute. They are killed more often, and start with short waits.
+            // Nodes double their backoff each time a relay goes down within a minute. So kill the
+            // nodes more often, which resets their backoff.
             (_, Some(_)) => &[
                 Victim::Sender,
                 Victim::Recipient,
@@ -161,7 +161,7 @@ impl Talk {
         }
     }
 
-    /// How long a round takes in which nobody is killed: the median of a few.
+    /// Returns the median duration of a few rounds without a kill.
     pub(super) fn undisturbed(&mut self, messages: usize) -> Result<Duration, Problem> {
         let mut took = Vec::new();
         for round in 0..UNDISTURBED_ROUNDS {
@@ -232,7 +232,7 @@ impl Talk {
         self.sent.get(text).map(|sent| sent.step)
     }
 
-    /// Takes in what the running nodes have said.
+    /// Processes the pending output of the running nodes.
     fn drain(&mut self) -> Result<(), Problem> {
         if let Some(node) = &mut self.sender.node {
             let lines = node.drain();
@@ -287,19 +287,18 @@ impl Talk {
         }
     }
 
-    /// Waits until everything of the round that became durable at the sender is
-    /// delivered, and compares both histories.
+    /// Waits until every message of the round that the sender committed is delivered, then compares
+    /// both histories.
     pub(super) fn settle(&mut self, texts: &[String]) -> Result<Round, Problem> {
         let broken = crate::mutants::is_chosen();
         let patience = if broken { PATIENCE_WITH_BROKEN } else { SETTLED_WITHIN };
         let deadline = Instant::now() + patience;
         let mut outgoing = self.sender.history()?;
-        // What is in the sender's history is all that can still be delivered.
+        // Only messages in the sender's history can still be delivered.
         while Instant::now() < deadline && !all_delivered(&outgoing, texts) {
             let left = deadline.saturating_duration_since(Instant::now());
             let node = self.sender.node()?;
-            // Another state is told when something moves; a node that is stuck
-            // is asked again by the deadline.
+            // Progress produces a state event; a stuck node is polled again at the deadline.
             let event = node.wait_within(left, "a state", |line| line["event"] == "state").ok();
             if let Some(event) = event {
                 self.note_sender(&[event]);
@@ -327,7 +326,7 @@ impl Talk {
         Ok(round)
     }
 
-    /// A way around the carrier or the relay would have shown nothing.
+    /// Checks that the carrier or relay was not bypassed, which would make the run meaningless.
     pub(super) fn check_links(&self) -> Result<(), Problem> {
         let around = self.linked && (self.carrier.is_some() || self.relay.is_some());
         if around { Err("sender and recipient were linked".to_owned()) } else { Ok(()) }
@@ -352,10 +351,10 @@ fn all_delivered(outgoing: &[Value], texts: &[String]) -> bool {
     of_round.all(|message| message["state"] == "delivered")
 }
 
-/// Settings of a node that finds nobody by itself.
+/// Returns settings for a node with discovery disabled.
 fn quiet(port: u16, peers: &[u16]) -> String {
     let peers: Vec<String> = peers.iter().map(|port| format!("\"127.0.0.1:{port}\"")).collect();
-    // An empty list is a mistake.
+    // An empty list is a configuration error.
     let peers =
         if peers.is_empty() { String::new() } else { format!("peers = [{}]\n", peers.join(", ")) };
     format!(
@@ -364,8 +363,7 @@ fn quiet(port: u16, peers: &[u16]) -> String {
     )
 }
 
-/// A port below those that the system gives to connections, so that it is still
-/// free when its process starts again.
+/// Returns a port below the ephemeral range, so that it is still free when its process restarts.
 fn free_port() -> Result<u16, Problem> {
     static NEXT: AtomicU16 = AtomicU16::new(20_000);
     loop {

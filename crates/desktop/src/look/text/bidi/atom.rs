@@ -3,7 +3,7 @@ use std::{ops::Range, sync::Arc};
 
 use eframe::egui::Galley;
 
-/// The smallest thing that moves as a whole.
+/// The smallest unit of reordering.
 pub(super) struct Atom {
     pub(super) range: Range<usize>,
     pub(super) kind: Kind,
@@ -15,10 +15,10 @@ pub(super) struct Atom {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Space,
-    /// Letters that epaint shapes in the direction that they have here.
+    /// Letters that epaint shapes in their resolved direction.
     Word {
         rtl: bool,
     },
-    /// One cluster that must not be joined with others before epaint sees it.
+    /// A single cluster that epaint must lay out on its own.
     Sign,
 }

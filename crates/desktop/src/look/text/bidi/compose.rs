@@ -1,4 +1,4 @@
-//! Joins the atoms of a line to one row with one glyph per `char`.
+//! Joins the atoms of a line into one row with one glyph per `char`.
 use std::ops::Range;
 
 use eframe::egui::{
@@ -20,7 +20,8 @@ pub(super) fn shift(row: &mut Row, by: f32) {
     row.visuals.mesh_bounds = row.visuals.mesh_bounds.translate(vec2(by, 0.0));
 }
 
-/// Joins atoms to one row: vertices in logical order, as egui's selection and colour emoji want it.
+/// Joins atoms into one row, with vertices in logical order as egui's selection and colour emoji
+/// require.
 pub(super) fn compose(text: &str, atoms: &[Atom], x: &[f32], rtl: &[bool]) -> Row {
     let rows: Vec<&Row> =
         atoms.iter().filter_map(|atom| atom.galley.rows.first()).map(|row| &*row.row).collect();
@@ -60,7 +61,8 @@ pub(super) fn compose(text: &str, atoms: &[Atom], x: &[f32], rtl: &[bool]) -> Ro
     row
 }
 
-/// Copies the triangles between some vertices: backgrounds lie before glyphs, underlines behind.
+/// Copies the triangles of a vertex range. Backgrounds precede the glyphs in a mesh, and underlines
+/// follow them.
 fn copy_part(from: &Mesh, part: Range<usize>, offset: Vec2, to: &mut Mesh) {
     let base = to.vertices.len();
     to.indices.extend(
@@ -87,7 +89,7 @@ fn place_glyphs(
     out: &mut Vec<Glyph>,
 ) {
     let chars: Vec<char> = text.chars().collect();
-    // Pen positions; glyphs without width and picture only fill up epaint's count.
+    // Pen positions. Glyphs without width or image only pad epaint's glyph count.
     let mut pen = 0.0;
     let mut drawn: Vec<(&Glyph, f32)> = Vec::new();
     for glyph in &row.glyphs {
@@ -126,7 +128,7 @@ fn place_glyphs(
                 && !matches!(c, '\u{1F3FB}'..='\u{1F3FF}')
         };
         let is_picture = drawn.get(next_drawn).is_some_and(|(glyph, _)| glyph.is_color);
-        // The letters of a ligature share its width; an emoji has one place for the caret.
+        // The letters of a ligature share its width; an emoji has a single caret position.
         let parts = if is_picture {
             1
         } else {
@@ -136,7 +138,7 @@ fn place_glyphs(
         let mut done = 0;
         for (k, chr) in chars[start..end].iter().enumerate() {
             let first_vertex = mesh.vertices.len() as u32;
-            // epaint asks for it when it decides which vertices keep their colours.
+            // epaint uses this to decide which vertices keep their colours.
             let mut picture = None;
             if k == 0 {
                 while owners.get(next_drawn) == Some(&n) {

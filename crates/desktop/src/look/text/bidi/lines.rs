@@ -1,4 +1,4 @@
-//! Cuts a paragraph into atoms, breaks it into lines and orders each of them.
+//! Splits a paragraph into atoms, breaks it into lines and reorders each line.
 use std::{ops::Range, sync::Arc};
 
 use eframe::egui::{
@@ -44,7 +44,8 @@ pub(super) fn paragraph_lines(
 ) {
     let text = &job.text[paragraph.clone()];
     let wrap = job.wrap.max_width;
-    // U+2029 and friends end a paragraph for UAX #9 but not for egui: the first one rules the line.
+    // U+2029 and similar end a paragraph in UAX #9 but not in egui, so the first paragraph sets the
+    // direction.
     let bidi = BidiInfo::new(text, None);
     let rtl_paragraph = bidi.paragraphs.first().is_some_and(|first| first.level.is_rtl());
     let breaks: Vec<usize> = unicode_linebreak::linebreaks(text).map(|(at, _)| at).collect();
@@ -119,7 +120,8 @@ pub(super) fn paragraph_lines(
             x[at] = f32::round_to_pixels(width, pixels_per_point);
             width += atoms[at].width;
         }
-        // Spaces at the end of a wrapped line hang over its edge, which is on the left in Arabic.
+        // Trailing spaces of a wrapped line hang over its edge, which is on the left in
+        // right-to-left text.
         let hanging: f32 = atoms
             .iter()
             .rev()
@@ -136,7 +138,7 @@ pub(super) fn paragraph_lines(
     }
 }
 
-/// Adds an atom, or several where one won't do.
+/// Adds an atom, split into several if it is too long or mixes fonts.
 fn add_atoms(
     text: &str,
     wrap: f32,
@@ -156,7 +158,8 @@ fn add_atoms(
         let ends: Vec<usize> = clusters.map(|(at, c)| range.start + at + c.len()).collect();
         let mut start = range.start;
         if too_long {
-            // Longer than a line, as a key or a long laugh: as many letters a line as fit.
+            // Longer than a line, like a key or a long laugh: put as many letters on each line as
+            // fit.
             let guess = (2.0 * wrap / width * ends.len() as f32) as usize + 8;
             let mut rest = &ends[..];
             while !rest.is_empty() {
@@ -167,7 +170,7 @@ fn add_atoms(
                 rest = &rest[fit..];
             }
         } else {
-            // epaint sets the parts of a word that come from two fonts from left to right.
+            // epaint places the parts of a word that use different fonts from left to right.
             let mut last_font = None;
             for end in ends {
                 let font = fonts_of(&lay_out(start..end).0).first().copied();
@@ -189,7 +192,8 @@ fn add_atoms(
     }
 }
 
-/// What tells the fonts of the glyphs apart: epaint doesn't name them, but their heights differ.
+/// Returns metrics that identify each glyph's font. epaint does not name the fonts, but their
+/// heights differ.
 fn fonts_of(galley: &Galley) -> Vec<[f32; 2]> {
     let glyphs = galley.rows.iter().flat_map(|row| &row.glyphs);
     glyphs
@@ -198,7 +202,7 @@ fn fonts_of(galley: &Galley) -> Vec<[f32; 2]> {
         .collect()
 }
 
-/// The picture of a bracket in right-to-left text (rule L4).
+/// Returns the mirrored form of a bracket in right-to-left text (rule L4).
 fn mirror(text: &str) -> Option<&'static str> {
     const PAIRS: [(&str, &str); 10] = [
         ("(", ")"),

@@ -1,4 +1,4 @@
-//! How a message looks, and what can be done with it.
+//! Painting of a message bubble and interaction with it.
 
 use std::sync::Arc;
 
@@ -17,29 +17,29 @@ use crate::say;
 use crate::window::talk::Talk;
 use crate::words::when;
 
-/// How a bubble looks at the moment.
+/// A bubble's current highlight state.
 #[derive(Debug, Clone, Default)]
 pub(in crate::window::talk) struct Look {
-    /// A search has led here.
+    /// True if it is the search result that was jumped to.
     pub(in crate::window::talk) lit: bool,
-    /// The card about it is open.
+    /// True if its delivery details are open.
     pub(in crate::window::talk) open: bool,
 }
 
-/// Where a bubble stands, and what somebody did with it.
+/// A bubble's position and the user's interaction with it.
 pub(in crate::window::talk) struct Done {
-    /// All of it.
+    /// The response of the whole bubble.
     pub(in crate::window::talk) bubble: Response,
-    /// Its time and state, for messages of the user.
+    /// The response of its time and state, for outgoing messages.
     pub(in crate::window::talk) foot: Option<Response>,
-    /// An address was clicked, and whether it is an invite.
+    /// The clicked link, with true if it is an invite.
     pub(in crate::window::talk) link: Option<(String, bool)>,
-    /// Where its text begins.
+    /// The origin of its text.
     pub(in crate::window::talk) text: Pos2,
 }
 
 impl Bubble<'_> {
-    /// Paints it at this height of a column, with the lines above it.
+    /// Paints the bubble at `top` in a column, with the dividers above it.
     pub(in crate::window::talk) fn show(
         &self,
         ui: &Ui,
@@ -84,8 +84,7 @@ impl Bubble<'_> {
         Done { bubble, foot, link, text }
     }
 
-    /// Messages that are said in one breath hang together: the corners on the side of
-    /// who wrote them are tighter.
+    /// Returns the corner radii. Grouped messages have tighter corners on the author's side.
     fn corners(&self, mine: bool) -> CornerRadius {
         let above = if self.above.joined { 6 } else { R_CARD };
         let below = if self.joins { 6 } else { R_CARD };
@@ -96,7 +95,7 @@ impl Bubble<'_> {
         }
     }
 
-    /// The day, what is missing, and "New", from above.
+    /// Paints the dividers for the date, missing messages and "New", top to bottom.
     fn lines(&self, ui: &Ui, talk: &Talk<'_>, column: Rect, top: f32) {
         let t = theme::of(ui);
         let (above, words) = (&self.above, talk.scene.words);
@@ -124,7 +123,7 @@ impl Bubble<'_> {
         }
     }
 
-    /// The addresses in it; returns the one that was clicked and whether it is an invite.
+    /// Handles the links in the text. Returns the clicked one, with true if it is an invite.
     fn links(&self, ui: &Ui, text: Pos2) -> Option<(String, bool)> {
         let mut clicked = None;
         for link in &self.links {
@@ -134,13 +133,13 @@ impl Bubble<'_> {
             for (part, rect) in parts.into_iter().enumerate() {
                 let rect = rect.translate(text.to_vec2());
                 let id = ui.scope_id().with((self.key, link.range.start, part));
-                // One stop for the keyboard, however many lines it has.
+                // A link is a single tab stop, however many lines it spans.
                 let sense = if part == 0 { Sense::click() } else { Sense::CLICK };
                 let response = ui.interact(rect, id, sense);
                 if part == 0 {
                     response.widget_info(|| WidgetInfo::labeled(Role::Link, true, url));
                 }
-                // Under the letters, not under the line that they stand in.
+                // Underline the letters, not the bottom of the line box.
                 let line = Stroke::new(1.0, theme::of(ui).accent);
                 ui.painter().hline(rect.x_range(), rect.bottom() - 3.0, line);
                 focus_ring(ui, &response, rect.expand(2.0), 4);
@@ -153,7 +152,7 @@ impl Bubble<'_> {
         clicked
     }
 
-    /// Time and state, at the lower end.
+    /// Paints the time and delivery state in the bottom end corner.
     fn foot(&self, ui: &Ui, rect: Rect, fill: Color32, open: bool) -> Option<Response> {
         let (t, side, foot) = (theme::of(ui), Side::of(ui), &self.foot);
         let inner = rect.shrink2(vec2(12.0, 9.0));
@@ -162,7 +161,7 @@ impl Bubble<'_> {
         let response = foot.sign.map(|sign| {
             let pill = place.expand2(vec2(6.0, 2.0));
             let on = hit(ui, pill, (self.key, "state"), &foot.state);
-            // Towards the page, never towards the accent: so the words on it gain contrast.
+            // Blend towards the page colour, not the accent, so that the text gains contrast.
             let share = if open { 0.75 } else { 0.5 * hover(ui, &on) };
             ui.painter().rect_filled(pill, R_CONTROL, mix(fill, t.page, share));
             focus_ring(ui, &on, pill, R_CONTROL);

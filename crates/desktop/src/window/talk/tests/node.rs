@@ -1,4 +1,4 @@
-//! A node that holds one conversation in memory and answers what the window asks.
+//! A fake node that holds one conversation in memory and answers the UI's requests.
 
 use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, Response,
@@ -7,24 +7,24 @@ use tortalk_node::control::protocol::{
 use crate::state::{News, Order, PersonId, Refusal, State};
 
 pub(crate) const BOB: &str = "b0b0b0b0b0b0b0b0";
-/// A day of 2026, 16:00 in Greenwich.
+/// A day in 2026, 16:00 UTC.
 pub(crate) const NOW: u64 = 1_773_331_200_000;
 const MINUTE: u64 = 60_000;
 
-/// One conversation, and what was asked about it.
+/// One conversation and a log of the requests received.
 #[derive(Default)]
 pub(crate) struct Node {
-    /// As they read; rows begin with 1.
+    /// The messages in display order. Rows start at 1.
     pub(crate) messages: Vec<MessageLine>,
-    /// Everything that was asked.
+    /// All requests received.
     pub(crate) asked: Vec<Request>,
-    /// Texts are refused with this line.
+    /// If set, sending fails with this error.
     pub(crate) refuses: Option<String>,
-    /// It takes its time: what it was asked since.
+    /// If set, requests are queued here instead of being answered.
     pub(crate) late: Option<Vec<Order>>,
 }
 
-/// Bob, as the node says it.
+/// Returns Bob's contact line.
 pub(crate) fn bob() -> ContactLine {
     ContactLine {
         identity: BOB.into(),
@@ -42,7 +42,7 @@ pub(crate) fn bob() -> ContactLine {
     }
 }
 
-/// A message with Bob: `out` with a state, or `in` and read.
+/// Builds a message with Bob: `out` with a delivery state, or `in` and read.
 pub(crate) fn said(direction: &str, text: &str, minutes_ago: u64) -> MessageLine {
     let at = NOW - minutes_ago * MINUTE;
     MessageLine {
@@ -64,7 +64,7 @@ pub(crate) fn said(direction: &str, text: &str, minutes_ago: u64) -> MessageLine
     }
 }
 
-/// Evidence, so many minutes ago.
+/// Builds delivery evidence dated some minutes ago.
 pub(crate) fn evidence(kind: &str, name: Option<&str>, minutes_ago: u64) -> EvidenceLine {
     EvidenceLine {
         kind: kind.into(),
@@ -75,7 +75,7 @@ pub(crate) fn evidence(kind: &str, name: Option<&str>, minutes_ago: u64) -> Evid
 }
 
 impl Node {
-    /// With these messages, oldest first.
+    /// Creates a node with these messages, oldest first.
     pub(crate) fn with(messages: impl IntoIterator<Item = MessageLine>) -> Self {
         let mut node = Self::default();
         messages.into_iter().for_each(|message| node.put(message));
@@ -87,14 +87,14 @@ impl Node {
         self.put_late(self.messages.len(), message);
     }
 
-    /// Stores a message that has come late; above it stand so many.
+    /// Stores a late message with `above` messages before it.
     pub(crate) fn put_late(&mut self, above: usize, mut message: MessageLine) {
         message.row = self.messages.len() as u64 + 1;
         message.message_id = format!("m{}", message.row);
         self.messages.insert(above, message);
     }
 
-    /// A window that is open, with Bob as a contact.
+    /// Returns an open profile with Bob as a contact.
     pub(crate) fn open(&mut self, bob: ContactLine) -> State {
         let mut state = State::default();
         self.hear(&mut state, News::Opened { shared: false });
@@ -103,13 +103,13 @@ impl Node {
         state
     }
 
-    /// Tells the window something, and answers what it asks then.
+    /// Passes an event to the state and answers the resulting requests.
     pub(crate) fn hear(&mut self, state: &mut State, news: News) {
         let orders = state.hear(news);
         self.carry_out(state, orders);
     }
 
-    /// Answers what the window asks, until it asks nothing more.
+    /// Answers requests until no more follow.
     pub(crate) fn carry_out(&mut self, state: &mut State, orders: Vec<Order>) {
         for order in orders {
             if let Some(late) = &mut self.late {
@@ -156,15 +156,16 @@ impl Node {
         }))
     }
 
-    /// The place of a row.
+    /// Returns the index of a row.
     fn find(&self, row: u64) -> usize {
         let is_it = |at: &usize| self.messages.get(*at).is_some_and(|message| message.row == row);
-        // Where nothing came late, the row says it.
+        // Without late messages, the index follows from the row.
         let usual = Some(row as usize - 1).filter(is_it);
         usual.or_else(|| (0..self.messages.len()).find(is_it)).expect("a row of ours")
     }
 
-    /// What was stored after a row, the latest first, each with the row that it stands under.
+    /// Returns the messages stored after a row, latest first, each with the row that precedes it in
+    /// display order.
     fn since(&self, row: u64, limit: usize) -> Vec<MessageLine> {
         let last = (row + limit as u64).min(self.messages.len() as u64);
         let line = |row| {
@@ -176,7 +177,7 @@ impl Node {
         (row + 1..=last).rev().map(line).collect()
     }
 
-    /// Newest first, without evidence, as the node gives them.
+    /// Returns a page as the node does: newest first and without evidence.
     fn page(
         &self,
         before: Option<u64>,
@@ -200,7 +201,7 @@ impl Node {
     }
 }
 
-/// Bob, as the window knows him.
+/// Returns Bob's id.
 pub(crate) fn who() -> PersonId {
     PersonId::new(BOB)
 }

@@ -2,7 +2,7 @@ use super::*;
 use crate::state::{Dialog, News};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 
-/// A message of Bob's that comes while the window is open.
+/// Delivers a message from Bob while the window is open.
 fn receive(window: &mut Window, text: &str) {
     let stage = window.state_mut();
     let mut message = said("in", text, 0);
@@ -39,7 +39,7 @@ fn pages_come_in_without_moving_what_is_in_view() {
     assert!(is_in_view(&window, "Number 400."));
     let mut lowest = 400_u64;
     for _ in 0..400 {
-        // Whatever is in view moves by as much as the wheel, also when a page comes in.
+        // Visible content moves exactly with the wheel, even when a page loads.
         let shown = |number: &u64| is_in_view(&window, &format!("Number {number}."));
         let highest = (lowest.saturating_sub(30).max(1)..=lowest).find(shown);
         let number = highest.unwrap_or_else(|| panic!("nothing above {lowest} is in view"));

@@ -20,7 +20,7 @@ fn enter_sends_and_shift_enter_begins_a_line() {
     let mut window = talk(numbers(60, 0));
     turn_wheel(&mut window, 900.0);
     write(&mut window, "one");
-    // Shift may be up again when the frame ends: the event itself says what was held.
+    // Shift may be released by the end of the frame, so the event carries the modifiers.
     let enter = |modifiers| Event::Key {
         key: Key::Enter,
         physical_key: None,
@@ -43,7 +43,7 @@ fn enter_sends_and_shift_enter_begins_a_line() {
 #[test]
 fn the_field_grows_to_six_lines() {
     let mut window = talk(numbers(3, 0));
-    // The newest message stands above the field.
+    // The newest message stays above the field.
     let above = |window: &mut Window, lines: usize| {
         let text = vec!["line"; lines].join("\n");
         window.state_mut().state.act(Action::Draft(who(), text));
